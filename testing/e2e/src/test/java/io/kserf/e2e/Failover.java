@@ -83,7 +83,7 @@ final class Failover implements AutoCloseable {
     fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", POLICY);
   }
 
-  /** Replaces the steps by a Job that succeeds at once, and releases no Leases. */
+  /** Replaces the steps by a Job that succeeds at once. */
   void useJob() {
     fleet.patch(
         POLICY,
