@@ -105,6 +105,8 @@ annotations:
         clusterRef: {namespace: kserf-system, name: fleet}
         steps:
           - taint: {}
+          - replacePods: {}
+            timeout: 5s
           - event: {name: node-lost, undoName: node-back}
           - after: 1m
             evict: {}
