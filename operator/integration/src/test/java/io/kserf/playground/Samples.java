@@ -44,7 +44,12 @@ final class Samples {
             + " -f consul.yaml -f serfservice.yaml");
 
     // The playground's nodes have no BMCs, so the preflight check can only report what is missing.
-    apply("failover.yaml", "patroni.yaml");
+    // Connection resets need the permissions for healing and real kubelets: see FailoverIT.
+    for (var file : List.of("failover.yaml", "patroni.yaml")) {
+      applied.add(file);
+      playground.shell(
+          "sed '/resetConnections/s/true/false/' deploy/samples/" + file + " | kubectl apply -f -");
+    }
     await(
         "serfhealingpolicy/failover",
         "{.status.conditions[?(@.type=='FencingReady')].reason}",
