@@ -155,6 +155,7 @@ public final class NodePortProber implements AutoCloseable {
     var answering = new ArrayList<String>();
     var answeringPartly = new ArrayList<String>();
     var silent = new ArrayList<String>();
+    var unknown = new ArrayList<String>();
     try (var client = agent.newClient()) {
       for (int from = 0; from < nodes.size(); from += RpcRequest.ProbePort.MAX_NODES) {
         var some =
@@ -163,9 +164,10 @@ public final class NodePortProber implements AutoCloseable {
         answering.addAll(probe.answering());
         answeringPartly.addAll(probe.answeringPartly());
         silent.addAll(probe.silent());
+        unknown.addAll(probe.unknown());
       }
     }
-    return new RpcPortProbe(answering, answeringPartly, silent);
+    return new RpcPortProbe(answering, answeringPartly, silent, unknown);
   }
 
   private void probeLoop() throws InterruptedException {

@@ -31,7 +31,8 @@ public record PortProbeResult(int port, int agents, int answered) {
   /**
    * Counts the probes for each node. An answer at any address counts. Silence counts only if the
    * node has answered at all of its addresses before, and only for agents that currently reach
-   * another node at all of its addresses.
+   * another node at all of its addresses. An agent that has restarted may not know the node, and
+   * has not probed it.
    *
    * @param probes one probe from each agent
    * @param answered the nodes that are known to have answered at all of their addresses
@@ -44,7 +45,11 @@ public record PortProbeResult(int port, int agents, int answered) {
     for (var node : nodes) {
       int answers = (int) probes.stream().filter(probe -> probe.answering().contains(node)).count();
       int silent =
-          (int) working.stream().filter(probe -> !probe.answering().contains(node)).count();
+          (int)
+              working.stream()
+                  .filter(
+                      probe -> !probe.answering().contains(node) && !probe.unknown().contains(node))
+                  .count();
       boolean hasAnsweredBefore =
           answered.contains(node)
               || working.stream().anyMatch(probe -> probe.silent().contains(node));

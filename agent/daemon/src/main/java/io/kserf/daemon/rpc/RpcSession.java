@@ -16,6 +16,7 @@ import io.kserf.serf.Coordinate;
 import io.kserf.serf.KeyResult;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.SerfMember;
 import io.kserf.serf.event.HandlerFilter;
 import io.kserf.spectator.SpectatorConfig;
 import io.kserf.spectator.ViewCollector;
@@ -374,7 +375,9 @@ final class RpcSession implements AutoCloseable {
     require(request.port() != 0, "Port must be a number from 1 to 65535");
     var members =
         agent.serf().members().stream().filter(member -> names.contains(member.name())).toList();
-    return portProber.probe(members, request.port(), request.addressTags());
+    return portProber
+        .probe(members, request.port(), request.addressTags())
+        .forRequest(request.nodes(), members.stream().map(SerfMember::name).toList());
   }
 
   /** Ends all streams, queries and the monitor of this connection. */

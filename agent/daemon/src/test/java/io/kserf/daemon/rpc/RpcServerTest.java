@@ -114,9 +114,9 @@ class RpcServerTest {
   void onlyPortsOfMembersAreProbed() {
     int open = Integer.parseInt(served.rpcAddress().replaceAll(".*:", ""));
     assertThat(client.probePort(List.of("one", "nosuch"), open, List.of()))
-        .isEqualTo(new RpcPortProbe(List.of("one"), List.of(), List.of()));
+        .isEqualTo(new RpcPortProbe(List.of("one"), List.of(), List.of(), List.of("nosuch")));
     assertThat(client.probePort(List.of("nosuch"), open, List.of()))
-        .isEqualTo(new RpcPortProbe(List.of(), List.of(), List.of()));
+        .isEqualTo(new RpcPortProbe(List.of(), List.of(), List.of(), List.of("nosuch")));
     assertThatThrownBy(() -> client.probePort(List.of("one"), 0, List.of()))
         .hasMessageContaining("1 to 65535");
     var many = IntStream.range(0, 101).mapToObj(i -> "n" + i).toList();

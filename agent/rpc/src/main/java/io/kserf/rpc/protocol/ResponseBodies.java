@@ -20,10 +20,11 @@ final class ResponseBodies {
       }
       case RpcResponse.Coordinate b -> coordinate(out, b.coordinate());
       case RpcPortProbe b ->
-          out.struct(3)
+          out.struct(4)
               .strings("Answering", b.answering())
               .strings("AnsweringPartly", b.answeringPartly())
-              .strings("Silent", b.silent());
+              .strings("Silent", b.silent())
+              .strings("Unknown", b.unknown());
       case RpcComparison b -> comparison(out, b);
       case RpcResponse.Sent b -> out.struct(1).unsigned("LTime", b.lamportTime());
       case HandlerSync.Report b -> HandlerSync.write(out, b);
@@ -157,7 +158,10 @@ final class ResponseBodies {
 
   static RpcPortProbe portProbed(MsgpackStruct body) {
     return new RpcPortProbe(
-        body.strings("Answering"), body.strings("AnsweringPartly"), body.strings("Silent"));
+        body.strings("Answering"),
+        body.strings("AnsweringPartly"),
+        body.strings("Silent"),
+        body.strings("Unknown"));
   }
 
   static RpcComparison viewsCompared(MsgpackStruct body) {

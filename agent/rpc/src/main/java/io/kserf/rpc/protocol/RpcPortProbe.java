@@ -1,5 +1,6 @@
 package io.kserf.rpc.protocol;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -14,14 +15,30 @@ import java.util.Set;
  *     address
  * @param silent the members that answered at no address, although each of their addresses had
  *     answered before
+ * @param unknown the names that the agent does not list, and so has not probed
  */
 public record RpcPortProbe(
-    List<String> answering, List<String> answeringPartly, List<String> silent)
+    List<String> answering, List<String> answeringPartly, List<String> silent, List<String> unknown)
     implements RpcResponse.Body {
   public RpcPortProbe {
     answering = List.copyOf(answering);
     answeringPartly = List.copyOf(answeringPartly);
     silent = List.copyOf(silent);
+    unknown = List.copyOf(unknown);
+  }
+
+  /** The result of an agent that lists all requested members. */
+  public RpcPortProbe(List<String> answering, List<String> answeringPartly, List<String> silent) {
+    this(answering, answeringPartly, silent, List.of());
+  }
+
+  /** Returns this result for a request of which the agent lists only some members. */
+  public RpcPortProbe forRequest(Collection<String> requested, Collection<String> listed) {
+    return new RpcPortProbe(
+        answering,
+        answeringPartly,
+        silent,
+        requested.stream().filter(name -> !listed.contains(name)).toList());
   }
 
   /** Returns the members that answered at every address. */

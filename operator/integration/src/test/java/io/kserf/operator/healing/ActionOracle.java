@@ -59,8 +59,11 @@ final class ActionOracle {
     return slowness.orElseThrow().multipliedBy(3).plus(HealingOracle.GRACE);
   }
 
+  /** A slow link that goes down also loses the packets that it has been delaying. */
   private Duration shortOutageOf(SimulatedMachine machine) {
-    return oracle.historyOf(machine).leftWithAgent ? SHORT_OUTAGE : SHORT_OUTAGE_WITHOUT_AGENT;
+    var outage =
+        oracle.historyOf(machine).leftWithAgent ? SHORT_OUTAGE : SHORT_OUTAGE_WITHOUT_AGENT;
+    return outage.minus(machine.slowness());
   }
 
   void onPodMarked(SimulatedPod pod) {

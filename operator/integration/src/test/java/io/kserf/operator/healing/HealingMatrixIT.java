@@ -89,6 +89,9 @@ class HealingMatrixIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a port that answers is a sign of life, 52, SLOW_LINK",
+    "an agent that does not list a member has not probed it, 6072, OVERLOAD MASS_RESTART POWER_LOSS SUSPICION_THEN_DEATH",
+    "a kubelet has time to reconnect after its agent has answered, 5458, ZONE_FAILURE AGENT_UPDATE_WITH_DEAD_NODE REBOOT_LOOP STORM_ENDS",
+    "a revived member of a dead node counts towards a storm, 1360, AGENT_UPDATE_WITH_DEAD_NODE SUSPICION_THEN_DEATH HUNG_MACHINE ETCD_DEGRADED",
     "the delay starts when the machine falls silent, 1279, AGENT_UPDATE_WITH_DEAD_NODE REUSED_ADDRESS HUNG_MACHINE",
     "a member that fails without being unreachable needs the longer silence, 3913, SLOW_LINK ETCD_RESTORED",
     "the operator keeps connecting to a node without a member, 3897, REUSED_ADDRESS ETCD_DEGRADED FENCE_STOPPED",

@@ -26,7 +26,7 @@ final class MachineHistory {
   /** Whether the machine works in part, or still reaches others. Its diagnosis may be ambiguous. */
   boolean isDegraded;
 
-  /** Whether the machine was healthy, and then fell silent at once. */
+  /** Whether the machine was healthy for long enough to be probed, and then fell silent at once. */
   boolean isSudden;
 
   /** Whether the agent had been working when the machine last went away. */
@@ -89,6 +89,7 @@ final class MachineHistory {
       }
       isSudden =
           isOlder(lastWithoutAgent, Duration.ofSeconds(5))
+              && isOlder(since, HealingOracle.GRACE)
               && !machine.hasLeft
               && !(machine.isOn() && isLinkedToApiServers(machine.hosts.kernel()));
       since = now;

@@ -151,9 +151,10 @@ final class SimulatedAgents {
                               Collectors.mapping(SerfMember::name, Collectors.toList())));
               reply.accept(
                   new RpcPortProbe(
-                      names.getOrDefault(true, List.of()),
-                      List.of(),
-                      names.getOrDefault(false, List.of())));
+                          names.getOrDefault(true, List.of()),
+                          List.of(),
+                          names.getOrDefault(false, List.of()))
+                      .forRequest(nodes, members.stream().map(SerfMember::name).toList()));
             });
     kernel.after(PROBE_WAIT, finish);
     for (var member : members) {

@@ -111,7 +111,11 @@ public final class NodeHealthEvaluator {
     }
     // With addressTags, an answer on the second network always protects the node, because the user
     // asked for that.
-    boolean isGivenUp = isOverdue && !node.isReady() && required.addressTags().isEmpty();
+    boolean isGivenUp =
+        isOverdue
+            && !node.isReady()
+            && !node.agentAnsweredRecently()
+            && required.addressTags().isEmpty();
     var answering =
         node.port().map(NodeSnapshot.Port::result).filter(probe -> probe.answered() > 0);
     // A hung machine answers all the time. One that has just started to answer is coming back.

@@ -336,6 +336,9 @@ public final class NodeMonitor {
     if (port.filter(probe -> probe.result().answered() == 0).isPresent()) {
       history.lastSilence = now;
     }
+    // An agent that returns with an old member list revives dead members for a while.
+    boolean mayGossipBeWrong =
+        now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY)) || ClusterNode.isUnheardOf(node.node);
     return new NodeSnapshot(
         NodeHealth.zoneOf(node.node),
         history.member,
@@ -343,13 +346,14 @@ public final class NodeMonitor {
         node.reports,
         agentsByZone.size() > 1,
         answers,
+        now.isBefore(history.lastAnswer.plus(RECONNECT_TIME)),
         leaseOf(node),
         ClusterNode.isReady(node.node),
         port,
         now.isBefore(history.lastSilence.plus(RECONNECT_TIME)),
         Duration.between(history.awaySince.orElse(now), now),
         now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
-        isAnyLost && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY)));
+        isAnyLost && !answers && mayGossipBeWrong);
   }
 
   private Observed observeMember(

@@ -16,14 +16,16 @@ import java.util.Optional;
  * @param peerReports the reports of the other agents that answer the operator and list the member
  * @param hasOtherZones whether any selected node is in another zone
  * @param agentAnswers whether the node's own agent answers the operator
+ * @param agentAnsweredRecently whether the agent answered so recently that the kubelet may still be
+ *     reconnecting
  * @param lease the Lease that the kubelet renews; empty if there is none
  * @param isReady false if the node's Ready condition is False or Unknown
  * @param port the latest probe of the machine; empty if there is no valid probe
  * @param wasSilentRecently whether a recent probe got no answer
  * @param awayFor how long the node had shown no sign of life at the previous diagnosis
  * @param hadFalseAlarm whether the machine has recently answered although its member was lost
- * @param fellSilentWithOthers whether the agent has just stopped answering the operator while other
- *     members are lost
+ * @param fellSilentWithOthers whether the agent does not answer the operator while other members
+ *     are lost, and gossip may be late or mistaken about it
  */
 @RecordBuilder
 public record NodeSnapshot(
@@ -33,6 +35,7 @@ public record NodeSnapshot(
     List<PeerReport> peerReports,
     boolean hasOtherZones,
     boolean agentAnswers,
+    boolean agentAnsweredRecently,
     Optional<Lease> lease,
     boolean isReady,
     Optional<Port> port,
