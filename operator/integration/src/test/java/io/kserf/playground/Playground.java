@@ -68,7 +68,7 @@ final class Playground implements AutoCloseable {
     // Not the default network, so that other playgrounds can run at the same time.
     var network = "127.0." + (100 + ProcessHandle.current().pid() % 100);
     var playground = new Playground(folder, network, binaries, serf, cache);
-    Output up = playground.script(Duration.ofMinutes(10), "up", "--detach");
+    Output up = playground.script(Duration.ofMinutes(15), "up", "--detach");
     assertThat(up.exit).as("deploy/local/up --detach%n%s", up.text).isZero();
     playground.connect();
     return playground;

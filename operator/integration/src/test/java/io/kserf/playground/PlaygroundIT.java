@@ -45,7 +45,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
  * failures and an update. Each test leaves a healthy playground for the next.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(0)
+@Order(2) // Starts after the busiest part of the build, in which its nine programs would starve.
 class PlaygroundIT {
   private static Playground playground;
 
