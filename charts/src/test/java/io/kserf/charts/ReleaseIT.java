@@ -152,6 +152,19 @@ class ReleaseIT {
                     .set("healing.policy.sample", "failover")
                     .call())
         .hasMessageContaining("SerfHealingPolicy heal would stay in effect");
+
+    cluster.kubectl("delete", "serfhealingpolicy/heal");
+    upgrade()
+        .set("cluster.namespace", "clusters")
+        .set("healing.enabled", true)
+        .set("healing.policy.sample", "failover")
+        .call();
+    assertThat(
+            cluster.kubectl(
+                "get",
+                "serfhealingpolicy/failover",
+                "-o=jsonpath={.spec.traffic.resetConnections.enabled} {.spec.steps[2].fence.methods[0].redfish.secretRef.name}"))
+        .isEqualTo("true bmc-$(KSERF_NODE)");
   }
 
   @Test

@@ -3,7 +3,11 @@ package io.kserf.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.kserf.binaries.Repository;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
@@ -27,16 +31,24 @@ final class UninstallIT {
     // The healing outlasts the fault, so that all nodes can run pods during the uninstall.
     fleet.patch(
         "serfhealingpolicy/heal",
-        "spec: {mode: Enforce, steps: [{cordon: {}}], recovery: {stableFor: 30m}, limits: {cooldown: 1s}}");
+        "spec: {mode: Enforce, steps: [{cordon: {}}, {replacePods: {}}], recovery: {stableFor: 30m}, limits: {cooldown: 1s}}");
     var leader = fleet.nodeOfLeadingOperator();
     var node = fleet.nodes().stream().filter(name -> !name.equals(leader)).toList().getLast();
     fleet.times.until(
         "policy applied, node reachable",
         () -> fleet.condition(node, "SerfReachable").equals("True"));
+    deployOn(node);
     fleet.moveLeadersFrom(node);
     fleet.cluster.unplug(node);
     try {
       fleet.times.until("link cut: cordoned", () -> fleet.isCordoned(node));
+      fleet.times.until(
+          "link cut: replacement ready",
+          () ->
+              pods().stream()
+                  .anyMatch(
+                      pod ->
+                          Readiness.isPodReady(pod) && !node.equals(pod.getSpec().getNodeName())));
     } finally {
       fleet.cluster.plug(node);
     }
@@ -44,6 +56,7 @@ final class UninstallIT {
 
     assertThatThrownBy(fleet::uninstall).isInstanceOf(AssertionError.class);
     assertThat(fleet.isCordoned(node)).isTrue();
+    assertThat(pods()).as("the detached pod and its replacement").hasSize(2);
     var log = fleet.kubectl("logs", "job/kserf-uninstall-check-see-its-log");
     assertThat(log).contains("serfhealingpolicies heal", "serfhealings", "serfclusters fleet");
     log.lines()
@@ -55,11 +68,39 @@ final class UninstallIT {
         "SerfCluster deleted, nothing of the connection resets left",
         () -> !fleet.kubectl("get", "daemonsets,secrets", "--output=name").contains("fleet-reset"));
     fleet.uninstall();
+    fleet.times.until("uninstalled, one pod left", () -> pods().size() == 1);
+    assertThat(pods().getFirst().getMetadata().getLabels()).containsKey("pod-template-hash");
     fleet.kubectl("delete", "crds", "--selector", "app.kubernetes.io/part-of=kserf");
     fleet.kubectl("delete", "namespace", Fleet.NAMESPACE);
 
     assertThat(objects()).isEmpty();
     assertThat(fleet.kubectl("get", "nodes", "--output=yaml")).doesNotContain("kserf.io", "Serf");
+  }
+
+  private void deployOn(String node) {
+    var yaml =
+        Repository.read(Repository.path("testing/e2e/workloads.yaml"))
+            .replace("FAILING", node)
+            .replace("COUNT", "1");
+    fleet.api.resourceList(yaml).items().stream()
+        .filter(it -> it.getMetadata().getName().equals("single"))
+        .forEach(it -> fleet.api.resource(it).inNamespace(Drill.NAMESPACE).serverSideApply());
+    fleet.times.until(
+        "a single replica runs",
+        () ->
+            pods().stream()
+                .anyMatch(
+                    pod -> Readiness.isPodReady(pod) && node.equals(pod.getSpec().getNodeName())));
+  }
+
+  private List<Pod> pods() {
+    return fleet
+        .api
+        .pods()
+        .inNamespace(Drill.NAMESPACE)
+        .withLabel("app", "single")
+        .list()
+        .getItems();
   }
 
   /** The remaining objects that are named after Kserf or the cluster, excluding Events. */

@@ -77,6 +77,7 @@ class FencingIT {
           .containsPattern(
               "NODE +PHASE +TURNED OFF +WAITING FOR +AGE\n\\S+-d-fence-1 +\\S+-d +On +true +Node ");
       assertThat(bmc.resets).containsExactly("d ForceOff", "d On");
+      assertThat(holderOf("lost")).isEmpty();
       leadAndCrash("lost", "successor");
       assertThat(holderOf("kept")).startsWith(healing.full("a"));
       healing.comeBack("d");

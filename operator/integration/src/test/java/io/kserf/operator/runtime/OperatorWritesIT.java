@@ -11,8 +11,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -132,21 +132,25 @@ class OperatorWritesIT {
 
     patch.accept("{'metadata': {'annotations': {'kserf.io/refresh-time': 'now'}}}");
 
-    assertThat(
-            List.of(
-                "{'metadata': {'annotations': {'team': 'b'}}}",
-                "{'metadata': {'annotations': {'team': null}}}",
-                "{'metadata': {'annotations': {'new': ''}}}",
-                "{'metadata': {'labels': {'app': 'b'}}}",
-                "{'metadata': {'labels': {'pod-template-hash': 'b'}}}",
-                "{'metadata': {'annotations': {'kserf.io/pod-template-hash': 'b'}}}",
-                "{'metadata': {'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'ReplicaSet', 'name': 'b', 'uid': 'b'}]}}",
-                "{'metadata': {'finalizers': ['example.com/a']}}",
-                "{'spec': {'containers': [{'name': 'web', 'image': 'other'}]}}"))
-        .allSatisfy(
-            json ->
-                assertThatThrownBy(() -> patch.accept(json))
-                    .hasMessageContaining("the operator may change only"));
+    BiConsumer<String, String> refuses =
+        (json, rule) ->
+            assertThatThrownBy(() -> patch.accept(json))
+                .hasMessageContaining("may change only " + rule);
+    refuses.accept("{'metadata': {'annotations': {'team': 'b'}}}", "its own annotations");
+    refuses.accept("{'metadata': {'annotations': {'team': null}}}", "its own annotations");
+    refuses.accept("{'metadata': {'annotations': {'new': ''}}}", "its own annotations");
+    refuses.accept("{'metadata': {'labels': {'app': 'b'}}}", "the label pod-template-hash");
+    refuses.accept(
+        "{'metadata': {'labels': {'pod-template-hash': 'b'}}}", "the label pod-template-hash");
+    refuses.accept(
+        "{'metadata': {'annotations': {'kserf.io/pod-template-hash': 'b'}}}",
+        "the label pod-template-hash");
+    refuses.accept(
+        "{'metadata': {'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'ReplicaSet', 'name': 'b', 'uid': 'b'}]}}",
+        "whether a ReplicaSet");
+    refuses.accept("{'metadata': {'finalizers': ['example.com/a']}}", "its own annotations");
+    refuses.accept(
+        "{'spec': {'containers': [{'name': 'web', 'image': 'other'}]}}", "its own annotations");
   }
 
   @Test

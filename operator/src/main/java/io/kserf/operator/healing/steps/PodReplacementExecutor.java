@@ -215,7 +215,7 @@ final class PodReplacementExecutor implements StepExecutor {
       return UNANSWERED;
     }
     var healings = client.resources(SerfHealing.class).withoutLabel(SerfHealing.FINISHED_LABEL);
-    if (healings.list().getItems().stream()
+    if (UrgentRequests.send(healings::list).getItems().stream()
         .anyMatch(other -> PodReplacement.isNeededBy(other, request.healing()))) {
       return new StepOutcome.Completed(
           StepPhase.REVERTED, "another healing still needs the replacements");
