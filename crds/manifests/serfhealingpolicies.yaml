@@ -160,6 +160,619 @@ spec:
                     \ no node could ever be healed"
                   rule: "self.probePort != 0 || !has(self.addressTags) || size(self.addressTags)\
                     \ == 0"
+              grayFailures:
+                default:
+                  enabled: false
+                  hungKubelet: "Degraded"
+                description: "The detection and healing of nodes that work only in\
+                  \ part."
+                properties:
+                  enabled:
+                    default: false
+                    description: "Whether gray failures are detected. The operator\
+                      \ runs an idle canary pod on each node, which agents probe,\
+                      \ and sets the node condition SerfDegraded in either mode. Default:\
+                      \ false."
+                    type: "boolean"
+                  hungKubelet:
+                    default: "Degraded"
+                    description: "The diagnosis of a node whose agent works while\
+                      \ Kubernetes no longer hears from its kubelet. With NodeDown,\
+                      \ the node gets spec.steps, including a fence. A kubelet that\
+                      \ cannot reach the API server looks the same. Default: Degraded."
+                    enum:
+                    - "Degraded"
+                    - "NodeDown"
+                    type: "string"
+                  steps:
+                    default: []
+                    description: "The steps for a degraded node, with the same fields\
+                      \ as spec.steps. Their delays count from the diagnosis. One\
+                      \ degraded node is healed at a time, and at most three per hour."
+                    items:
+                      properties:
+                        after:
+                          description: "How long the node must have shown no sign\
+                            \ of life, counted from the failure of its member, before\
+                            \ this step and all later steps run. Required for the\
+                            \ first step that cannot be undone."
+                          maxLength: 18
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "after takes a duration such as 30s or 5m, at\
+                              \ most 24h"
+                            rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                              \ && duration(self) <= duration('24h')"
+                        cordon:
+                          description: "Makes the node unschedulable, as kubectl cordon\
+                            \ does. Before that, the cluster gets the user event drain,\
+                            \ see spec.announce. Some operators move a healthy database\
+                            \ away from a cordoned node, so prefer a taint."
+                          type: "object"
+                        deleteMachine:
+                          description: "Deletes the node's Machine of Cluster API,\
+                            \ if a MachineSet will replace it."
+                          type: "object"
+                        event:
+                          description: "Sends a user event to the cluster, with a\
+                            \ SerfEvent."
+                          properties:
+                            name:
+                              description: "The user event's name, such as node-lost."
+                              maxLength: 128
+                              minLength: 1
+                              type: "string"
+                            payload:
+                              description: "The event's payload. $(KSERF_NODE), $(KSERF_MEMBER)\
+                                \ and $(KSERF_ADDRESS) are replaced by the node's\
+                                \ name, the member's name and its IP address. The\
+                                \ node's name if not set."
+                              maxLength: 256
+                              type: "string"
+                            undoName:
+                              description: "Name of a user event with the same payload\
+                                \ that is sent when the member is back. None if not\
+                                \ set."
+                              maxLength: 128
+                              minLength: 1
+                              type: "string"
+                          required:
+                          - "name"
+                          type: "object"
+                        evict:
+                          description: "Evicts the node's pods, as kubectl drain does:\
+                            \ within their PodDisruptionBudgets, and without pods\
+                            \ of DaemonSets. If a budget forbids an eviction, the\
+                            \ operator tries again until the timeout."
+                          type: "object"
+                        fence:
+                          description: "Turns the machine off, releases its Leases,\
+                            \ pods and volumes, and turns it on again. A SerfFence\
+                            \ records the progress. A machine that is off already\
+                            \ is released without the delay of after, and is not turned\
+                            \ on."
+                          properties:
+                            allowControlPlane:
+                              description: "Whether a control plane node may be turned\
+                                \ off. The API servers of most control plane nodes\
+                                \ must then be ready without it. Default: false."
+                              type: "boolean"
+                            beforeRelease:
+                              description: "A Job or webhook that runs while the machine\
+                                \ is off, before its pods are released. If it fails\
+                                \ or times out, the pods are released anyway."
+                              properties:
+                                job:
+                                  description: "Runs a Job, and waits until it has\
+                                    \ succeeded."
+                                  properties:
+                                    template:
+                                      description: "The Job's pod template, as in\
+                                        \ spec.template of a Job. Its containers get\
+                                        \ the environment variables KSERF_NODE, KSERF_MEMBER\
+                                        \ and KSERF_ADDRESS, and run on another node.\
+                                        \ The Jobs of a fence do not get KSERF_ADDRESS,\
+                                        \ because a kubelet can forge it."
+                                      properties:
+                                        spec:
+                                          description: "The pod's spec."
+                                          properties:
+                                            containers:
+                                              description: "The pod's containers."
+                                              items:
+                                                properties:
+                                                  image:
+                                                    description: "The container's\
+                                                      \ image."
+                                                    maxLength: 1024
+                                                    type: "string"
+                                                  name:
+                                                    description: "The container's\
+                                                      \ name."
+                                                    maxLength: 63
+                                                    type: "string"
+                                                required:
+                                                - "image"
+                                                - "name"
+                                                type: "object"
+                                                x-kubernetes-preserve-unknown-fields: true
+                                              maxItems: 16
+                                              minItems: 1
+                                              type: "array"
+                                              x-kubernetes-list-type: "atomic"
+                                            restartPolicy:
+                                              description: "Never or OnFailure."
+                                              maxLength: 16
+                                              type: "string"
+                                          required:
+                                          - "containers"
+                                          type: "object"
+                                          x-kubernetes-preserve-unknown-fields: true
+                                          x-kubernetes-validations:
+                                          - message: "a Job's pod needs restartPolicy:\
+                                              \ set it to Never, or to OnFailure to\
+                                              \ restart failed containers"
+                                            rule: "has(self.restartPolicy) && self.restartPolicy\
+                                              \ in ['Never', 'OnFailure']"
+                                      required:
+                                      - "spec"
+                                      type: "object"
+                                      x-kubernetes-preserve-unknown-fields: true
+                                  required:
+                                  - "template"
+                                  type: "object"
+                                webhook:
+                                  description: "Sends the signed event io.kserf.node.off\
+                                    \ until the answer is a success."
+                                  properties:
+                                    secretRef:
+                                      description: "A Secret whose key hmac, of at\
+                                        \ least 32 bytes, signs every request. If\
+                                        \ the server's certificate comes from your\
+                                        \ own CA, add that as ca.crt: it replaces\
+                                        \ the public CAs."
+                                      properties:
+                                        name:
+                                          description: "The name of the Secret. A\
+                                            \ SerfHandler reads it from its own namespace,\
+                                            \ and other kinds from the namespace of\
+                                            \ the SerfCluster."
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: "string"
+                                      required:
+                                      - "name"
+                                      type: "object"
+                                    url:
+                                      description: "The URL to which the operator\
+                                        \ POSTs a CloudEvent. A 2xx answer means done,\
+                                        \ except 202, which means still in progress.\
+                                        \ After 202 or a non-2xx answer the operator\
+                                        \ sends the request again, with the same webhook-id."
+                                      maxLength: 1024
+                                      type: "string"
+                                      x-kubernetes-validations:
+                                      - message: "webhook.url takes https://HOST/PATH:\
+                                          \ without TLS anybody on the path could\
+                                          \ change the request. http is allowed only\
+                                          \ for the operator's own host, such as http://127.0.0.1:8080"
+                                        rule: "isURL(self) && size(url(self).getHostname())\
+                                          \ > 0 && (url(self).getScheme() == 'https'\
+                                          \ || (url(self).getScheme() == 'http' &&\
+                                          \ url(self).getHostname() in ['127.0.0.1',\
+                                          \ 'localhost', '::1']))"
+                                  required:
+                                  - "secretRef"
+                                  - "url"
+                                  type: "object"
+                              type: "object"
+                              x-kubernetes-validations:
+                              - message: "beforeRelease is either a job or a webhook"
+                                rule: "has(self.job) != has(self.webhook)"
+                            methods:
+                              description: "The methods, which are tried in turn until\
+                                \ one proves that the machine is off. Without methods,\
+                                \ the SerfFence waits until a user confirms that the\
+                                \ machine is off."
+                              items:
+                                properties:
+                                  fenceAgent:
+                                    description: "A Job runs one of the ClusterLabs\
+                                      \ fence agents, for IPMI, power distribution\
+                                      \ units, hypervisors or clouds."
+                                    properties:
+                                      image:
+                                        description: "The image with the fence agents.\
+                                          \ Default: kserf-fence-agents, from the\
+                                          \ registry and with the tag of the operator's\
+                                          \ default agent image."
+                                        maxLength: 1024
+                                        minLength: 1
+                                        type: "string"
+                                      name:
+                                        description: "The name of the fence agent,\
+                                          \ such as fence_ipmilan."
+                                        maxLength: 64
+                                        pattern: "^fence_[a-z0-9_]+$"
+                                        type: "string"
+                                      nodeSelector:
+                                        additionalProperties:
+                                          type: "string"
+                                        description: "The labels of the nodes on which\
+                                          \ the Jobs run, such as the control plane\
+                                          \ nodes. Choose nodes that you trust: their\
+                                          \ kubelets read the Secrets of all nodes,\
+                                          \ and report whether a machine is off."
+                                        maxProperties: 8
+                                        minProperties: 1
+                                        type: "object"
+                                      secretRef:
+                                        description: "The node's Secret. Each key\
+                                          \ is a parameter of the fence agent, such\
+                                          \ as ip, username and password."
+                                        properties:
+                                          name:
+                                            description: "The name of the Secret,\
+                                              \ in which $(KSERF_NODE) stands for\
+                                              \ the node's name, such as bmc-$(KSERF_NODE)."
+                                            maxLength: 253
+                                            type: "string"
+                                            x-kubernetes-validations:
+                                            - message: "the Secret's name must contain\
+                                                \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
+                                                \ otherwise every node would be fenced\
+                                                \ by turning off the same machine"
+                                              rule: "self.contains('$(KSERF_NODE)')"
+                                        required:
+                                        - "name"
+                                        type: "object"
+                                    required:
+                                    - "name"
+                                    - "nodeSelector"
+                                    - "secretRef"
+                                    type: "object"
+                                  job:
+                                    description: "A Job of your own, which must succeed\
+                                      \ only if the machine is off, and must not start\
+                                      \ to act after the Unix time in KSERF_NOT_AFTER."
+                                    properties:
+                                      template:
+                                        description: "The Job's pod template, as in\
+                                          \ spec.template of a Job. Its containers\
+                                          \ get the environment variables KSERF_NODE,\
+                                          \ KSERF_MEMBER and KSERF_ADDRESS, and run\
+                                          \ on another node. The Jobs of a fence do\
+                                          \ not get KSERF_ADDRESS, because a kubelet\
+                                          \ can forge it."
+                                        properties:
+                                          spec:
+                                            description: "The pod's spec."
+                                            properties:
+                                              containers:
+                                                description: "The pod's containers."
+                                                items:
+                                                  properties:
+                                                    image:
+                                                      description: "The container's\
+                                                        \ image."
+                                                      maxLength: 1024
+                                                      type: "string"
+                                                    name:
+                                                      description: "The container's\
+                                                        \ name."
+                                                      maxLength: 63
+                                                      type: "string"
+                                                  required:
+                                                  - "image"
+                                                  - "name"
+                                                  type: "object"
+                                                  x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 16
+                                                minItems: 1
+                                                type: "array"
+                                                x-kubernetes-list-type: "atomic"
+                                              restartPolicy:
+                                                description: "Never or OnFailure."
+                                                maxLength: 16
+                                                type: "string"
+                                            required:
+                                            - "containers"
+                                            type: "object"
+                                            x-kubernetes-preserve-unknown-fields: true
+                                            x-kubernetes-validations:
+                                            - message: "a Job's pod needs restartPolicy:\
+                                                \ set it to Never, or to OnFailure\
+                                                \ to restart failed containers"
+                                              rule: "has(self.restartPolicy) && self.restartPolicy\
+                                                \ in ['Never', 'OnFailure']"
+                                        required:
+                                        - "spec"
+                                        type: "object"
+                                        x-kubernetes-preserve-unknown-fields: true
+                                    required:
+                                    - "template"
+                                    type: "object"
+                                  redfish:
+                                    description: "The operator itself turns the machine\
+                                      \ off through its BMC, and waits until the BMC\
+                                      \ reports PowerState Off."
+                                    properties:
+                                      secretRef:
+                                        description: "The node's Secret, with the\
+                                          \ keys url, username and password. Optional\
+                                          \ keys: tls.crt pins the BMC's certificate,\
+                                          \ ca.crt replaces the public CAs, system\
+                                          \ names the Redfish system instead of finding\
+                                          \ it by its UUID, and uuid replaces the\
+                                          \ Node's systemUUID."
+                                        properties:
+                                          name:
+                                            description: "The name of the Secret,\
+                                              \ in which $(KSERF_NODE) stands for\
+                                              \ the node's name, such as bmc-$(KSERF_NODE)."
+                                            maxLength: 253
+                                            type: "string"
+                                            x-kubernetes-validations:
+                                            - message: "the Secret's name must contain\
+                                                \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
+                                                \ otherwise every node would be fenced\
+                                                \ by turning off the same machine"
+                                              rule: "self.contains('$(KSERF_NODE)')"
+                                        required:
+                                        - "name"
+                                        type: "object"
+                                    required:
+                                    - "secretRef"
+                                    type: "object"
+                                  webhook:
+                                    description: "A webhook of your own, which gets\
+                                      \ the event io.kserf.node.fence. It must respond\
+                                      \ with a success only if the machine is off,\
+                                      \ and must not start to act after the Unix time\
+                                      \ in data.notAfter."
+                                    properties:
+                                      secretRef:
+                                        description: "A Secret whose key hmac, of\
+                                          \ at least 32 bytes, signs every request.\
+                                          \ If the server's certificate comes from\
+                                          \ your own CA, add that as ca.crt: it replaces\
+                                          \ the public CAs."
+                                        properties:
+                                          name:
+                                            description: "The name of the Secret.\
+                                              \ A SerfHandler reads it from its own\
+                                              \ namespace, and other kinds from the\
+                                              \ namespace of the SerfCluster."
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: "string"
+                                        required:
+                                        - "name"
+                                        type: "object"
+                                      url:
+                                        description: "The URL to which the operator\
+                                          \ POSTs a CloudEvent. A 2xx answer means\
+                                          \ done, except 202, which means still in\
+                                          \ progress. After 202 or a non-2xx answer\
+                                          \ the operator sends the request again,\
+                                          \ with the same webhook-id."
+                                        maxLength: 1024
+                                        type: "string"
+                                        x-kubernetes-validations:
+                                        - message: "webhook.url takes https://HOST/PATH:\
+                                            \ without TLS anybody on the path could\
+                                            \ change the request. http is allowed\
+                                            \ only for the operator's own host, such\
+                                            \ as http://127.0.0.1:8080"
+                                          rule: "isURL(self) && size(url(self).getHostname())\
+                                            \ > 0 && (url(self).getScheme() == 'https'\
+                                            \ || (url(self).getScheme() == 'http'\
+                                            \ && url(self).getHostname() in ['127.0.0.1',\
+                                            \ 'localhost', '::1']))"
+                                    required:
+                                    - "secretRef"
+                                    - "url"
+                                    type: "object"
+                                type: "object"
+                                x-kubernetes-validations:
+                                - message: "a method of a fence is exactly one of\
+                                    \ redfish, fenceAgent, job and webhook: use a\
+                                    \ separate entry for each"
+                                  rule: "[has(self.redfish), has(self.fenceAgent),\
+                                    \ has(self.job), has(self.webhook)].filter(given,\
+                                    \ given).size() == 1"
+                              maxItems: 4
+                              type: "array"
+                              x-kubernetes-list-type: "atomic"
+                          type: "object"
+                        job:
+                          description: "Runs a Job and waits until it has succeeded.\
+                            \ The Job is stopped after the timeout."
+                          properties:
+                            template:
+                              description: "The Job's pod template, as in spec.template\
+                                \ of a Job. Its containers get the environment variables\
+                                \ KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and\
+                                \ run on another node. The Jobs of a fence do not\
+                                \ get KSERF_ADDRESS, because a kubelet can forge it."
+                              properties:
+                                spec:
+                                  description: "The pod's spec."
+                                  properties:
+                                    containers:
+                                      description: "The pod's containers."
+                                      items:
+                                        properties:
+                                          image:
+                                            description: "The container's image."
+                                            maxLength: 1024
+                                            type: "string"
+                                          name:
+                                            description: "The container's name."
+                                            maxLength: 63
+                                            type: "string"
+                                        required:
+                                        - "image"
+                                        - "name"
+                                        type: "object"
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 16
+                                      minItems: 1
+                                      type: "array"
+                                      x-kubernetes-list-type: "atomic"
+                                    restartPolicy:
+                                      description: "Never or OnFailure."
+                                      maxLength: 16
+                                      type: "string"
+                                  required:
+                                  - "containers"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  x-kubernetes-validations:
+                                  - message: "a Job's pod needs restartPolicy: set\
+                                      \ it to Never, or to OnFailure to restart failed\
+                                      \ containers"
+                                    rule: "has(self.restartPolicy) && self.restartPolicy\
+                                      \ in ['Never', 'OnFailure']"
+                              required:
+                              - "spec"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                          - "template"
+                          type: "object"
+                        replacePods:
+                          description: "Starts replacements for the node's pods of\
+                            \ Deployments, and keeps the old pods. When the node is\
+                            \ back, each Deployment returns to its number of pods.\
+                            \ The step skips Deployments with the strategy Recreate\
+                            \ or with maxSurge 0, pods with volume claims, and pods\
+                            \ with the label kserf.io/interchangeable=false."
+                          type: "object"
+                        taint:
+                          description: "Adds a taint to the node. By default, the\
+                            \ taint only keeps new pods away."
+                          properties:
+                            effect:
+                              description: "NoSchedule: no new pods. PreferNoSchedule:\
+                                \ new pods only if no other node fits. NoExecute:\
+                                \ pods that do not tolerate the taint are evicted,\
+                                \ also those of DaemonSets. Default: NoSchedule."
+                              enum:
+                              - "NoExecute"
+                              - "NoSchedule"
+                              - "PreferNoSchedule"
+                              type: "string"
+                            key:
+                              description: "The taint's key. Default: kserf.io/unreachable."
+                              maxLength: 253
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "taint.key takes a name such as kserf.io/unreachable;\
+                                  \ those of node.kubernetes.io/ are Kubernetes' own"
+                                rule: "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                                  \ && !self.startsWith('node.kubernetes.io/')"
+                            value:
+                              description: "The taint's value. None if not set."
+                              maxLength: 63
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "taint.value takes letters, digits, '-',\
+                                  \ '_' and '.'"
+                                rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
+                          type: "object"
+                        timeout:
+                          description: "How long the operator tries the step. After\
+                            \ that the step has failed, and the next one starts. A\
+                            \ fence has no time limit: its timeout applies to each\
+                            \ Job or webhook, and to the effect of a request to a\
+                            \ BMC. Default: 2m."
+                          maxLength: 18
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "timeout takes a duration such as 30s or 5m,\
+                              \ from 1s to 24h"
+                            rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                              \ && duration(self) >= duration('1s') && duration(self)\
+                              \ <= duration('24h')"
+                        webhook:
+                          description: "Sends a signed request until the answer is\
+                            \ a success. When the member is back, another request\
+                            \ reports that."
+                          properties:
+                            secretRef:
+                              description: "A Secret whose key hmac, of at least 32\
+                                \ bytes, signs every request. If the server's certificate\
+                                \ comes from your own CA, add that as ca.crt: it replaces\
+                                \ the public CAs."
+                              properties:
+                                name:
+                                  description: "The name of the Secret. A SerfHandler\
+                                    \ reads it from its own namespace, and other kinds\
+                                    \ from the namespace of the SerfCluster."
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: "string"
+                              required:
+                              - "name"
+                              type: "object"
+                            url:
+                              description: "The URL to which the operator POSTs a\
+                                \ CloudEvent. A 2xx answer means done, except 202,\
+                                \ which means still in progress. After 202 or a non-2xx\
+                                \ answer the operator sends the request again, with\
+                                \ the same webhook-id."
+                              maxLength: 1024
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "webhook.url takes https://HOST/PATH: without\
+                                  \ TLS anybody on the path could change the request.\
+                                  \ http is allowed only for the operator's own host,\
+                                  \ such as http://127.0.0.1:8080"
+                                rule: "isURL(self) && size(url(self).getHostname())\
+                                  \ > 0 && (url(self).getScheme() == 'https' || (url(self).getScheme()\
+                                  \ == 'http' && url(self).getHostname() in ['127.0.0.1',\
+                                  \ 'localhost', '::1']))"
+                          required:
+                          - "secretRef"
+                          - "url"
+                          type: "object"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "a step does exactly one thing, such as cordon or\
+                          \ taint: use a separate step for each action"
+                        rule: "[has(self.taint), has(self.cordon), has(self.event),\
+                          \ has(self.replacePods), has(self.evict), has(self.job),\
+                          \ has(self.webhook), has(self.fence),  has(self.deleteMachine)].filter(given,\
+                          \ given).size() == 1"
+                    maxItems: 8
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "a step that cannot be undone (a NoExecute taint, evict,\
+                    \ fence, deleteMachine) needs after, unless an earlier step has\
+                    \ it: set it to longer than your nodes can pause or disconnect,\
+                    \ such as after: 30s"
+                  rule: "!self.steps.exists(step, has(step.evict) || has(step.fence)\
+                    \ || has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect)\
+                    \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
+                    \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
+                    \ <= self.steps.map(step, has(step.evict) || has(step.fence) ||\
+                    \ has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect)\
+                    \ && step.taint.effect == 'NoExecute')).indexOf(true))"
+                - message: "a step evict or replacePods needs a step cordon before\
+                    \ it, or a taint NoSchedule or NoExecute: otherwise the pods may\
+                    \ be scheduled to the node again"
+                  rule: "!self.steps.exists(step, has(step.evict) || has(step.replacePods))\
+                    \ || (self.steps.exists(step, has(step.cordon) || (has(step.taint)\
+                    \ && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule')))\
+                    \ && self.steps.map(step, has(step.cordon) || (has(step.taint)\
+                    \ && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule'))).indexOf(true)\
+                    \ < self.steps.map(step, has(step.evict) || has(step.replacePods)).indexOf(true))"
+                - message: "a degraded node still runs its pods, so grayFailures.steps\
+                    \ cannot have fence or deleteMachine"
+                  rule: "!self.steps.exists(step, has(step.fence) || has(step.deleteMachine))"
               limits:
                 default:
                   maxUnhealthy: "20%"
@@ -985,8 +1598,9 @@ spec:
                   \ the condition of nodes and the readiness of their pods could be\
                   \ written. FencingReady: the power state of every healthy node could\
                   \ be read, and is On. ConnectionResetReady: every node can reset\
-                  \ connections. Reconciling: the operator is still working or waiting.\
-                  \ Stalled: the operator cannot finish until you change something."
+                  \ connections. GrayFailure: a node or a path works only in part.\
+                  \ Reconciling: the operator is still working or waiting. Stalled:\
+                  \ the operator cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1073,8 +1687,8 @@ spec:
                 format: "int64"
                 type: "integer"
               pendingNodes:
-                description: "Up to 20 nodes that may be down and have no SerfHealing,\
-                  \ with the reason."
+                description: "Up to 20 nodes that are degraded or may be down, and\
+                  \ have no SerfHealing, with the reason."
                 items:
                   properties:
                     blockedBy:
@@ -1082,6 +1696,7 @@ spec:
                       enum:
                       - "ControlPlane"
                       - "Cooldown"
+                      - "DegradedLimit"
                       - "Exempt"
                       - "Observing"
                       - "Paused"
@@ -1093,6 +1708,7 @@ spec:
                       description: "The operator's diagnosis."
                       enum:
                       - "AgentDown"
+                      - "Degraded"
                       - "Healthy"
                       - "InsufficientData"
                       - "NodeDown"

@@ -49,6 +49,18 @@ rules:
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [delete, add-capabilities]
+  # grayFailures: find the addresses of a suspect node's pods.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  # grayFailures: set the condition SerfDegraded.
+  - apiGroups: [""]
+    resources: [nodes/status]
+    verbs: [patch]
+  # grayFailures: delete the canaries when they are turned off.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [delete]
   # Step replacePods: check whether a Deployment allows an additional pod.
   - apiGroups: [apps]
     resources: [replicasets, deployments]

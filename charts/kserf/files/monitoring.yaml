@@ -70,6 +70,11 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A lost node is not healed: {{ $labels.reason }}"
+        - alert: KserfGrayFailure
+          expr: max by (node, reason, message) (serf_operator_gray_failure) > 0
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.message }}"
         - alert: KserfFenceUnusable
           expr: max by (policy) (serf_operator_fence_preflight_failures) > 0
           for: 15m

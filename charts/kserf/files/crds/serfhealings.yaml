@@ -91,12 +91,28 @@ spec:
               controlPlane:
                 description: "Whether the node is part of the control plane."
                 type: "boolean"
+              diagnosis:
+                default: "NodeDown"
+                description: "NodeDown or Degraded. The steps run only while the node\
+                  \ has this diagnosis. Default: NodeDown."
+                enum:
+                - "AgentDown"
+                - "Degraded"
+                - "Healthy"
+                - "InsufficientData"
+                - "NodeDown"
+                - "Partitioned"
+                - "Rebooting"
+                - "Unconfirmed"
+                - "Unreachable"
+                type: "string"
               evidence:
-                description: "The evidence that the node is down."
+                description: "The evidence for the diagnosis."
                 maxLength: 4096
                 type: "string"
               failureTime:
-                description: "The time since which the node has shown no sign of life."
+                description: "The time since which the node has shown no sign of life,\
+                  \ or has been degraded."
                 format: "date-time"
                 maxLength: 64
                 type: "string"
@@ -622,6 +638,7 @@ spec:
                 enum:
                 - "ControlPlane"
                 - "Cooldown"
+                - "DegradedLimit"
                 - "Exempt"
                 - "Observing"
                 - "Paused"
@@ -690,6 +707,7 @@ spec:
                   \ the healing finished."
                 enum:
                 - "AgentDown"
+                - "Degraded"
                 - "Healthy"
                 - "InsufficientData"
                 - "NodeDown"

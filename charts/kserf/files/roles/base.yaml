@@ -239,7 +239,7 @@ spec:
       expression: >-
         request.kind.kind != "DaemonSet" || request.operation == "DELETE"
         || !variables.pod.automountServiceAccountToken
-        && variables.pod.volumes.all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
+        && variables.pod.?volumes.orValue([]).all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
         && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
         && !has(variables.pod.securityContext.windowsOptions)
         && variables.pod.containers.map(container, container.securityContext).all(context,

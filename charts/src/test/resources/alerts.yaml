@@ -16,6 +16,7 @@ tests:
       - {series: 'serf_operator_agents{state="silent"}', values: "0x9 2x30"}
       - {series: 'serf_operator_reconcile_seconds_count{kind="serfcluster", outcome="failed"}', values: "0x9 1+1x30"}
       - {series: 'serf_operator_healing_total{result="held", reason="Storm"}', values: "0x9 1x30"}
+      - {series: 'serf_operator_gray_failure{node="a",reason="PodsUnreachable",message="4 of 4 nodes reach a, but none reaches its pods"}', values: "_x10 1x5"}
       - {series: 'serf_operator_fence_preflight_failures{policy="failover"}', values: "0x9 1x30"}
       - {series: 'serf_operator_fence_problem{node="n0", problem="machine_off"}', values: "1 stale _x8 1x29"}
       - {series: 'serf_operator_fence_problem{node="n1", problem="no_proof"}', values: "1 stale _x8 1x29"}
@@ -76,6 +77,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, reason: Storm}
             exp_annotations: {summary: "A lost node is not healed: Storm"}
+      - {eval_time: 5m, alertname: KserfGrayFailure}
+      - eval_time: 11m
+        alertname: KserfGrayFailure
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, reason: PodsUnreachable, message: "4 of 4 nodes reach a, but none reaches its pods"}
+            exp_annotations: {summary: "4 of 4 nodes reach a, but none reaches its pods"}
       - {eval_time: 20m, alertname: KserfFenceUnusable}
       - eval_time: 30m
         alertname: KserfFenceUnusable

@@ -1,6 +1,7 @@
 package io.kserf.app;
 
 import io.kserf.cli.CliMain;
+import io.kserf.connections.CanaryMain;
 import io.kserf.connections.ResetConnectionsMain;
 import io.kserf.daemon.AgentMain;
 import io.quarkus.runtime.ImageMode;
@@ -32,6 +33,8 @@ public final class Kserf {
       AgentMain.main(args);
     } else if (args.length > 0 && args[0].equals(ResetConnectionsMain.COMMAND)) {
       ResetConnectionsMain.main(args);
+    } else if (List.of(args).equals(List.of(CanaryMain.COMMAND))) {
+      CanaryMain.main();
     } else {
       CliMain.main(args);
     }

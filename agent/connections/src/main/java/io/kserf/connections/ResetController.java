@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       silent rounds.
  *   <li>Connections to a node whose member has failed are reset after {@value #ROUNDS_TO_RESET}
  *       silent rounds.
+ *   <li>A node that the operator lists as degraded is avoided after {@value
+ *       #ROUNDS_TO_AVOID_DEGRADED} rounds in which its pods are silent, whatever its member's
+ *       state. Its connections are never reset, and each request of the operator renews its rules.
  *   <li>Ranges that the operator adds meanwhile get no rule until they have been silent for {@value
  *       #ROUNDS_FOR_NEW_RANGES} rounds. A range that contains another node's address is ignored.
  *   <li>Nothing is done while more members are lost than alive, because this node may be cut off.
@@ -53,6 +56,9 @@ final class ResetController implements SyncServer.Receiver {
 
   /** Two rounds of probes span 0.5 s. */
   private static final int ROUNDS_TO_AVOID = 2;
+
+  /** Four rounds include repeated SYNs, so a pod that only loses packets rarely stays silent. */
+  private static final int ROUNDS_TO_AVOID_DEGRADED = 4;
 
   /**
    * Seven rounds span 3 s, the same silence as the operator requires for a diagnosis of NodeDown.
@@ -121,7 +127,7 @@ final class ResetController implements SyncServer.Receiver {
     EXPIRED
   }
 
-  /** A watched node whose member is lost. */
+  /** A watched node whose member is lost, or that is degraded. */
   private static final class Incident {
     WatchedNode listed; // as the operator has sent it
     WatchedNode probed; // without the ranges that are ignored
@@ -254,12 +260,13 @@ final class ResetController implements SyncServer.Receiver {
   }
 
   private void updateIncidents(Instant now) {
+    boolean isListRecent = now.isBefore(syncedAt.plus(RULE_LIFETIME));
     var lost = new HashMap<String, WatchedNode>();
     members.forEach(
         (name, member) -> {
-          if (member.state() != State.ALIVE
-              && watched.get(name) instanceof WatchedNode node
-              && !node.isSpared()) {
+          if (watched.get(name) instanceof WatchedNode node
+              && !node.isSpared()
+              && (node.isDegraded() ? isListRecent : member.state() != State.ALIVE)) {
             lost.put(name, node);
           }
         });
@@ -307,7 +314,9 @@ final class ResetController implements SyncServer.Receiver {
         members.get(incident.node.name()) instanceof Member member
             && member.state() == State.FAILED;
     Phase phase;
-    if (!now.isBefore(incident.expiresAt)) {
+    if (incident.node.isDegraded()) {
+      phase = incident.silentRounds >= ROUNDS_TO_AVOID_DEGRADED ? Phase.AVOIDING : Phase.PROBING;
+    } else if (!now.isBefore(incident.expiresAt)) {
       phase = Phase.EXPIRED;
     } else if (hasFailed && incident.silentRounds >= ROUNDS_TO_RESET) {
       phase = Phase.RESETTING;

@@ -117,7 +117,8 @@ class ResetControllerTest {
             node ->
                 all.put(
                     node.name(),
-                    new WatchedNode(node.name(), node.probes(), node.pods(), isEnforced)));
+                    new WatchedNode(
+                        node.name(), node.probes(), node.pods(), isEnforced, node.isDegraded())));
     return controller.sync(all).resets();
   }
 
@@ -440,5 +441,41 @@ class ResetControllerTest {
     assertThat(sync(false, NODE)).containsExactly(Map.entry("n2", 1));
     assertThat(kernel.hadRules).isFalse();
     assertThat(kernel.open).hasSize(2);
+  }
+
+  private static final Address CANARY = Address.parse("10.244.2.9:9");
+  private static final WatchedNode DEGRADED =
+      new WatchedNode("n2", List.of(CANARY), NODE.pods(), true, true);
+
+  @Test
+  void aDegradedNodeIsAvoidedOnlyWhileNoneOfItsPodsAnswersThisNode() {
+    sync(true, DEGRADED);
+    silent.add(CANARY.host());
+    run(20);
+    assertThat(kernel.hadRules).isFalse();
+
+    silent.add(POD.host());
+    run(15);
+    assertThat(kernel.avoided).containsExactly(DEGRADED);
+
+    silent.remove(CANARY.host());
+    run(0.6);
+    assertThat(kernel.avoided).isEmpty();
+  }
+
+  @Test
+  void aDegradedNodeKeepsItsConnectionsAndIsAvoidedWhileTheOperatorRenewsItsEntry() {
+    cutPower(2);
+    silent.add(CANARY.host());
+    gossip(2, State.FAILED);
+    for (int i = 0; i < 3; i++) {
+      sync(true, DEGRADED);
+      run(100);
+    }
+    assertThat(kernel.avoided).containsExactly(DEGRADED);
+    assertThat(kernel.reset).isEmpty();
+
+    run(21);
+    assertThat(kernel.avoided).isEmpty();
   }
 }

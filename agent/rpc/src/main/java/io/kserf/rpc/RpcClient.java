@@ -2,6 +2,7 @@ package io.kserf.rpc;
 
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.ResetSync;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.rpc.protocol.RpcComparison;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEvent;
@@ -219,6 +220,14 @@ public final class RpcClient implements AutoCloseable {
    */
   public RpcPortProbe probePort(List<String> nodes, int port, List<String> addressTags) {
     return call(new RpcRequest.ProbePort(nodes, port, addressTags)).requireBody(RpcPortProbe.class);
+  }
+
+  /**
+   * Makes the agent connect to at most 100 IP addresses with ports. Takes less than a second.
+   * Requires a Kserf agent.
+   */
+  public RpcAddressProbe probeAddresses(List<String> addresses) {
+    return call(new RpcRequest.ProbeAddresses(addresses)).requireBody(RpcAddressProbe.class);
   }
 
   /**

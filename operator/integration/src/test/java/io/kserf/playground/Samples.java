@@ -21,6 +21,7 @@ final class Samples {
               "application.yaml",
               "serfhandler.yaml",
               "reset-connections.yaml",
+              "gray-failures.yaml",
               "reload-prometheus.yaml"));
 
   Samples(Playground playground) {

@@ -1,6 +1,7 @@
 package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingLimits;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.HealingStep;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class HealingBudget {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final int MAX_DEGRADED_PER_HOUR = 3;
 
   private final SerfHealingPolicy policy;
   private final HealingLimits limits;
@@ -160,7 +162,41 @@ final class HealingBudget {
                 node.isControlPlane()
                     ? controlPlaneBlocker(node.name(), policy.getSpec().mode(), healings.stream())
                     : Optional.empty())
+        .or(() -> node.diagnosis() == Diagnosis.DEGRADED ? degradedLimit(node) : Optional.empty())
         .or(this::startRate);
+  }
+
+  /**
+   * A pod can cause a gray failure, for example by filling the conntrack table, and would take it
+   * from node to node. This limit applies across all policies.
+   */
+  private Optional<Blocker> degradedLimit(NodeHealth node) {
+    var others =
+        healings.stream()
+            .filter(
+                it ->
+                    it.getSpec().diagnosis() == Diagnosis.DEGRADED
+                        && it.getSpec().mode() == policy.getSpec().mode())
+            .toList();
+    long recent =
+        others.stream()
+            .filter(it -> it.getSpec().startTime().isAfter(now.minus(Duration.ofHours(1))))
+            .count();
+    if (recent >= MAX_DEGRADED_PER_HOUR) {
+      return blocker(
+          BlockedBy.DEGRADED_LIMIT,
+          "%d healings of degraded nodes started within the last hour, which is the limit"
+              .formatted(recent));
+    }
+    return others.stream()
+        .filter(it -> HealingPlanner.isActive(it) && !it.getSpec().node().uid().equals(node.uid()))
+        .findFirst()
+        .flatMap(
+            other ->
+                blocker(
+                    BlockedBy.DEGRADED_LIMIT,
+                    "degraded nodes are healed one at a time, and SerfHealing %s has not finished"
+                        .formatted(ResourceNames.nameOf(other))));
   }
 
   /**

@@ -256,7 +256,9 @@ final class HealingController {
     return new StepRequest(
         healing,
         index,
-        verdict instanceof Diagnosed found && found.node().upSince().isPresent(),
+        verdict instanceof Diagnosed found
+            && found.node().upSince().isPresent()
+            && found.node().degradation().isEmpty(),
         Objects.requireNonNull(step.operationStartTime()),
         () ->
             verdict instanceof Diagnosed diagnosed

@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.PolicyController.Report;
 import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
+import io.kserf.operator.healing.traffic.DegradedConditions;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -41,10 +42,11 @@ final class HealingCore {
   private final InstantSource clock;
   private final NodeLeaseTracker leases;
   private final NodeConditions conditions;
+  private final DegradedConditions degradedConditions;
   private final Map<Key, PolicyController> controllers = new HashMap<>();
 
   /** The I/O of the core. No method blocks. */
-  interface Effects extends NodeConditions.Writer {
+  interface Effects extends NodeConditions.Writer, DegradedConditions.Writer {
     /** False if another operator manages the policy's SerfCluster. */
     boolean manages(SerfHealingPolicy policy);
 
@@ -78,6 +80,7 @@ final class HealingCore {
     this.clock = clock;
     leases = new NodeLeaseTracker(clock, leadership::onLeaseVersion);
     conditions = new NodeConditions(effects, clock);
+    degradedConditions = new DegradedConditions(effects, clock);
   }
 
   /** Receives the events of the watch of node Leases. They need no pass. */
@@ -117,12 +120,25 @@ final class HealingCore {
       }
     }
     boolean isWriting = leadership.leads() && conditions.update(covering, findings, nodes);
+    isWriting |=
+        leadership.leads()
+            && degradedConditions.update(covering, policy -> findingsOf(policy, reports), nodes);
+    var problems = new HashMap<>(degradedConditions.problems());
+    problems.putAll(conditions.problems());
     var nextIn =
         Stream.concat(
                 reports.values().stream().map(Report::nextIn),
                 Stream.of(isWriting ? NodeConditions.REPEAT_INTERVAL : IDLE))
             .min(Comparator.naturalOrder());
-    return new Pass(reports, conditions.problems(), nextIn.orElseThrow());
+    return new Pass(reports, problems, nextIn.orElseThrow());
+  }
+
+  private static Optional<Findings> findingsOf(
+      SerfHealingPolicy policy, Map<String, Report> reports) {
+    return Optional.ofNullable(reports.get(policy.getMetadata().getUid()))
+        .filter(_ -> !policy.getSpec().suspend())
+        .flatMap(Report::result)
+        .map(PolicyController.Result::findings);
   }
 
   /** A malformed object stops only its own policy, whose status reports the error. */

@@ -19,6 +19,7 @@ import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.conditions.Conditions;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -44,7 +45,7 @@ final class HealingEventRecorder {
     var before = HealingPlanner.statusOf(healing);
     var spec = healing.getSpec();
     if (before.steps().isEmpty()) {
-      metrics.count("began", "node_down");
+      metrics.count("began", spec.diagnosis().name().toLowerCase(Locale.ROOT));
       record(healing, spec.node(), "HealingStarted", true, spec.evidence(), client);
     }
     for (int i = 0; i < after.steps().size(); i++) {
@@ -191,5 +192,10 @@ final class HealingEventRecorder {
         isWarning,
         text,
         client);
+  }
+
+  /** Records a warning that is about no single node. */
+  void warn(SerfHealingPolicy policy, String reason, String text, KubernetesClient client) {
+    eventRecorder.record(policy, reason, true, text, client);
   }
 }

@@ -43,6 +43,7 @@ final class HealingMetrics {
 
   HealingMetrics() {
     counter("began", "node_down");
+    counter("began", "degraded");
     counter("reported", "pods_not_ready");
     for (var rule : BlockedBy.values()) {
       counter("held", Json.nameOf(rule));

@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * Decides the next step of one SerfHealing. Pure; an instance makes one decision.
  *
  * <ul>
- *   <li>A step runs only while recent evidence says that the node is down, no limit forbids it, and
- *       the node has been away for the step's {@code after}.
- *   <li>A step that cannot be undone also needs an overdue Lease, and time under a block does not
- *       count towards its delay.
+ *   <li>A step runs only while recent evidence says that the node has the healing's diagnosis, no
+ *       limit forbids it, and the node has been away for the step's {@code after}.
+ *   <li>A step that cannot be undone also needs an overdue Lease unless the node is degraded, and
+ *       time under a block does not count towards its delay.
  *   <li>A fence starts at once, because its SerfFence checks these conditions itself. It has no
  *       timeout, and is due again in each absence. If a user takes it over, all later steps are
  *       skipped.
@@ -180,7 +180,7 @@ final class HealingPlanner {
     if (next.isEmpty()) {
       return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
     }
-    if (node.diagnosis() != Diagnosis.NODE_DOWN) {
+    if (node.diagnosis() != healing.getSpec().diagnosis()) {
       return waitFor("NotDown", node.finding().evidence(), RESYNC);
     }
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
@@ -202,7 +202,7 @@ final class HealingPlanner {
       var step = progress.get(i);
       boolean hasEnded = step.phase() == StepPhase.DONE || step.phase() == StepPhase.FAILED;
       if (!hasEnded
-          || node.diagnosis() != Diagnosis.NODE_DOWN
+          || node.diagnosis() != healing.getSpec().diagnosis()
           || startedDuringAbsence(step, node)) {
         continue;
       }
@@ -267,13 +267,18 @@ final class HealingPlanner {
     if (start.filter(it -> !verdict.observedAt().isBefore(it.plus(after))).isEmpty()) {
       var left = Duration.between(now, start.orElse(now).plus(after));
       var why =
-          "step %s waits until the node has been down for %d s"
-              .formatted(step.title(), after.toSeconds());
+          "step %s waits until the node has been %s for %d s"
+              .formatted(
+                  step.title(),
+                  healing.getSpec().diagnosis() == Diagnosis.DEGRADED ? "degraded" : "down",
+                  after.toSeconds());
       return Optional.of(
           waitFor("Waiting", why, left.isPositive() ? left : POLL_INTERVAL.dividedBy(10)));
     }
     var why = "step %s cannot be undone, so it waits until the node's Lease is overdue";
-    return step.isIrreversible() && !verdict.node().finding().isLeaseOverdue()
+    return step.isIrreversible()
+            && healing.getSpec().diagnosis() == Diagnosis.NODE_DOWN
+            && !verdict.node().finding().isLeaseOverdue()
         ? Optional.of(waitFor("Waiting", why.formatted(step.title()), POLL_INTERVAL))
         : Optional.empty();
   }
@@ -288,7 +293,7 @@ final class HealingPlanner {
     var deadline = start.plus(Durations.parse(step.timeout()));
     boolean wasHeld =
         verdict.waitingSince().filter(start::isBefore).isPresent()
-            || statusOf(healing).diagnosis() != Diagnosis.NODE_DOWN;
+            || statusOf(healing).diagnosis() != healing.getSpec().diagnosis();
     return wasHeld && !now.isBefore(deadline) && step.isIrreversible() && step.fence() == null;
   }
 

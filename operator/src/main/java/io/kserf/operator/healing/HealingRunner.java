@@ -18,7 +18,9 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.healing.connections.ConnectionResets;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.fence.FenceEvidence;
 import io.kserf.operator.healing.fence.FenceExecutor;
 import io.kserf.operator.healing.traffic.NodeConditionWriter;
@@ -103,6 +105,7 @@ public final class HealingRunner {
   public static TrimmedItemStore<Node> nodeStore() {
     var conditions = new HashSet<>(NodeExemption.conditions());
     conditions.add(NodeConditions.TYPE);
+    conditions.add(NodeHealth.DEGRADED_CONDITION);
     return TrimmedItemStore.ofNodes(NodeExemption.annotations(), conditions);
   }
 
@@ -356,6 +359,13 @@ public final class HealingRunner {
     @Override
     public void write(Node node, NodeConditions.Report report, Consumer<Optional<String>> then) {
       performQuietly(() -> conditions.write(node, report), e -> Optional.of(e.toString()), then);
+    }
+
+    @Override
+    public void writeDegraded(
+        Node node, Optional<GrayFailure> failure, Consumer<Optional<String>> then) {
+      performQuietly(
+          () -> conditions.writeDegraded(node, failure), e -> Optional.of(e.toString()), then);
     }
   }
 }

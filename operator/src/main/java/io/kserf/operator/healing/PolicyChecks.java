@@ -92,7 +92,7 @@ final class PolicyChecks {
   /** One line for each step that would fail; empty until that is known. */
   Optional<List<String>> stepProblems(SerfHealingPolicy policy) {
     return stepProblems.get(
-        policy.getSpec().steps(),
+        policy.getSpec().allSteps(),
         () ->
             PreflightCheck.problems(
                 policy, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST)),
@@ -114,7 +114,7 @@ final class PolicyChecks {
   private static Optional<Problem> missingToleration(
       SerfHealingPolicySpec spec, SerfCluster cluster) {
     var tolerations = cluster.getSpec().tolerations();
-    return spec.steps().stream()
+    return spec.allSteps().stream()
         .flatMap(
             step ->
                 Stream.ofNullable(step.fence() != null ? NodeMarks.OUT_OF_SERVICE : step.taint()))

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.GrayFailures;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,6 +79,9 @@ final class PolicyController {
 
   /** The nodes of a storm return one after another, so a storm blocks for this much longer. */
   private static final Duration STORM_COOLDOWN = Duration.ofSeconds(30);
+
+  /** A fault of many nodes may start with one, so a degraded node gets no healing for this long. */
+  private static final Duration DEGRADED_DELAY = Duration.ofSeconds(15);
 
   private static final Duration DELETION_INTERVAL = Duration.ofMinutes(1);
 
@@ -145,7 +150,7 @@ final class PolicyController {
    * The diagnoses of one pass, and what follows from them.
    *
    * @param drained the nodes that are cordoned or about to be, sorted by name
-   * @param verdicts the verdict for each healing, by the UID of its node
+   * @param verdicts the verdict for each healing
    * @param waiting the nodes that may be down but get no healing now, each with the rule that
    *     blocks it, if any
    * @param active the number of unfinished healings, including those to create
@@ -157,7 +162,7 @@ final class PolicyController {
       Findings findings,
       List<String> drained,
       HealingBudget budget,
-      Map<String, HealingPlanner.Diagnosed> verdicts,
+      Map<HealingKey, HealingPlanner.Diagnosed> verdicts,
       SequencedMap<NodeHealth, Optional<Blocker>> waiting,
       int active,
       Optional<String> refusal,
@@ -170,7 +175,7 @@ final class PolicyController {
     this.effects = effects;
     this.leadership = leadership;
     this.clock = clock;
-    monitor = new NodeMonitor(effects, leases, clock);
+    monitor = new NodeMonitor(effects, leases, leadership::leads, clock);
     podReadiness = new PodReadiness(effects, clock);
   }
 
@@ -193,7 +198,7 @@ final class PolicyController {
     if (problem.isEmpty()) {
       result = Optional.of(apply(policy, nodes, watched));
       selected = result.get().findings().byName().values();
-    } else if (report.coversNodes() && !activeByNode(policy, watched).isEmpty()) {
+    } else if (report.coversNodes() && !activeHealings(policy, watched).isEmpty()) {
       // A policy that needs a correction only observes its healings, to release nodes that are
       // back.
       result = Optional.of(apply(observing(policy), nodes, watched));
@@ -211,6 +216,7 @@ final class PolicyController {
         SerfHealingPolicySpecBuilder.builder(policy.getSpec())
             .mode(SerfHealingPolicySpec.Mode.OBSERVE)
             .steps(List.of())
+            .grayFailures(GrayFailures.DEFAULT)
             .build());
     return observing;
   }
@@ -225,11 +231,11 @@ final class PolicyController {
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
     var own = all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList();
-    var active = activeByNode(policy, own);
+    var active = activeHealings(policy, own);
     var findings = observe(spec, nodes, own, active);
     boolean isNewMode = lastMode != null && lastMode != spec.mode();
     trackCooldowns(spec, own, now);
-    previouslyActive = activeByNode(policy, watched).values();
+    previouslyActive = activeHealings(policy, watched).values();
     podReadiness.update(
         policy,
         findings.examined(),
@@ -237,34 +243,30 @@ final class PolicyController {
         name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
     deleteExpired(policy, watched, now);
     var budget = new HealingBudget(policy, findings.byName().size(), findings.examined(), all, now);
-    var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
+    var verdicts = new HashMap<HealingKey, HealingPlanner.Diagnosed>();
     var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
     var relevant = relevant(findings, own);
     var uids = relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet());
     blockedUntil.keySet().retainAll(uids);
-    for (var node : relevant) {
-      var stepBlocker =
-          budget.stepBlocker(node, Optional.ofNullable(cooldownStarts.get(node.uid())));
-      stepBlocker
-          .map(Blocker::rule)
-          .or(() -> Optional.of(BlockedBy.OBSERVING).filter(_ -> isNewMode))
-          .ifPresent(rule -> block(node, rule, now));
-      var waitingSince =
-          node.awaySince().map(since -> later(since, blockedUntil.getOrDefault(node.uid(), since)));
-      verdicts.put(
-          node.uid(),
-          new HealingPlanner.Diagnosed(
-              spec, node, stepBlocker, waitingSince, findings.confirmedAt(node)));
-      if (active.containsKey(node.uid()) || !isSuspect(node)) {
+    for (var health : relevant) {
+      verdicts.putAll(verdictsOf(health, spec, budget, findings, isNewMode));
+      var key =
+          new HealingKey(
+              health.uid(),
+              health.degradation().isPresent() ? Diagnosis.DEGRADED : Diagnosis.NODE_DOWN);
+      var node = health.forHealingOf(key.diagnosis());
+      if (active.containsKey(key) || !isSuspect(node)) {
         continue;
       }
-      boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
+      boolean isDue =
+          !spec.stepsFor(node.diagnosis()).isEmpty()
+              && (node.diagnosis() == Diagnosis.NODE_DOWN || node.isAwayFor(DEGRADED_DELAY, now));
       var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
       if (isDue && blocker.isEmpty() && findings.isConfirmed(node) && mayCreate(now)) {
         var healing = newHealing(policy, node, watched, now);
         create(healing);
         budget.add(healing);
-        active.put(node.uid(), healing);
+        active.put(key, healing);
       } else {
         blocker.ifPresent(it -> block(node, it.rule(), now));
         waiting.put(node, blocker);
@@ -281,20 +283,49 @@ final class PolicyController {
         refusal,
         podReadiness.markedNodes(),
         podReadiness.problems(),
-        nextPoll(findings, active));
+        Collections.min(List.of(nextPoll(findings, active), findings.podNetwork().nextIn())));
+  }
+
+  private Map<HealingKey, HealingPlanner.Diagnosed> verdictsOf(
+      NodeHealth health,
+      SerfHealingPolicySpec spec,
+      HealingBudget budget,
+      Findings findings,
+      boolean isNewMode) {
+    var blocker = budget.stepBlocker(health, Optional.ofNullable(cooldownStarts.get(health.uid())));
+    blocker
+        .map(Blocker::rule)
+        .or(() -> Optional.of(BlockedBy.OBSERVING).filter(_ -> isNewMode))
+        .ifPresent(rule -> block(health, rule, findings.observedAt()));
+    var verdicts = new HashMap<HealingKey, HealingPlanner.Diagnosed>();
+    for (var diagnosis : List.of(Diagnosis.NODE_DOWN, Diagnosis.DEGRADED)) {
+      var node = health.forHealingOf(diagnosis);
+      var waitingSince =
+          node.awaySince().map(since -> later(since, blockedUntil.getOrDefault(node.uid(), since)));
+      verdicts.put(
+          new HealingKey(node.uid(), diagnosis),
+          new HealingPlanner.Diagnosed(
+              spec, node, blocker, waitingSince, findings.confirmedAt(node)));
+    }
+    return verdicts;
   }
 
   private Findings observe(
       SerfHealingPolicySpec spec,
       DiffableMap<Node> nodes,
       List<SerfHealing> own,
-      Map<String, SerfHealing> active) {
+      Map<HealingKey, SerfHealing> active) {
     var tracked = new HashSet<>(drained);
     tracked.addAll(podReadiness.trackedNodes());
     own.forEach(healing -> tracked.add(healing.getSpec().node().name()));
+    var down =
+        active.keySet().stream()
+            .filter(key -> key.diagnosis() == Diagnosis.NODE_DOWN)
+            .map(HealingKey::nodeUid)
+            .collect(Collectors.toSet());
     var findings =
         monitor.observe(
-            spec, nodes, tracked, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
+            spec, nodes, tracked, down, uid -> mayGetStep(spec, active.get(HealingKey.down(uid))));
     drained =
         findings.examined().stream()
             .filter(it -> DrainAnnouncer.isDrained(it.node()))
@@ -349,22 +380,21 @@ final class PolicyController {
         });
   }
 
-  /** Returns the policy's unfinished healings, by the UIDs of their nodes. */
-  static Map<String, SerfHealing> activeByNode(SerfHealingPolicy policy, List<SerfHealing> all) {
+  /** Returns the policy's unfinished healings. */
+  static Map<HealingKey, SerfHealing> activeHealings(
+      SerfHealingPolicy policy, List<SerfHealing> all) {
     return all.stream()
         .filter(healing -> HealingPlanner.belongsTo(healing, policy))
         .filter(HealingPlanner::isActive)
         .collect(
             Collectors.toMap(
-                healing -> healing.getSpec().node().uid(),
-                healing -> healing,
-                (first, _) -> first,
-                HashMap::new));
+                HealingKey::of, healing -> healing, (first, _) -> first, HashMap::new));
   }
 
   private static boolean isSuspect(NodeHealth node) {
     return node.member() == MemberState.FAILED
-        || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE);
+        || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE)
+        || node.degradation().isPresent();
   }
 
   /**
@@ -406,12 +436,18 @@ final class PolicyController {
             .filter(
                 it ->
                     it.getSpec().policy().uid().equals(uid)
-                        && it.getSpec().node().uid().equals(node.uid()))
+                        && HealingKey.of(it).equals(new HealingKey(node.uid(), node.diagnosis())))
             .map(ResourceNames::nameOf)
             .sorted()
             .toList();
     var suffix =
-        Digest.of(uid, node.uid(), policy.getSpec().mode() + " " + earlier).substring(0, 6);
+        Digest.of(
+                uid,
+                node.uid(),
+                policy.getSpec().mode()
+                    + (node.diagnosis() == Diagnosis.DEGRADED ? " degraded " : " ")
+                    + earlier)
+            .substring(0, 6);
     var prefix =
         node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
 
@@ -433,10 +469,11 @@ final class PolicyController {
             node.lastHeartbeat().orElse(null),
             awaySince,
             now,
+            node.diagnosis(),
             node.finding().evidence(),
             spec.mode(),
             spec.announce(),
-            spec.steps()));
+            spec.stepsFor(node.diagnosis())));
     return healing;
   }
 
@@ -466,7 +503,7 @@ final class PolicyController {
         HealingPlanner.isActive(healing) ? now : healing.getSpec().startTime());
   }
 
-  private Duration nextPoll(Findings findings, Map<String, SerfHealing> active) {
+  private Duration nextPoll(Findings findings, Map<HealingKey, SerfHealing> active) {
     var nodes = findings.examined();
     var now = findings.observedAt();
     var marked = podReadiness.markedNodes();
@@ -476,7 +513,8 @@ final class PolicyController {
                 node ->
                     node.awaySince().isPresent()
                         ? !node.isAwayFor(URGENT_FOR, now)
-                            || (active.get(node.uid()) instanceof SerfHealing healing
+                            || (active.get(HealingKey.down(node.uid()))
+                                    instanceof SerfHealing healing
                                 && HealingPlanner.statusOf(healing).currentStep() != null)
                         : node.isFlapping() && marked.contains(node.name()));
     boolean awaitsFirstProbe = !findings.hasProbed() && findings.insufficientData().isEmpty();

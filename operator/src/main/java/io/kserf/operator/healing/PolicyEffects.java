@@ -10,17 +10,21 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
+import io.kserf.operator.agents.AddressProber;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.agents.PortProbeTarget;
 import io.kserf.operator.healing.connections.ConnectionResets;
+import io.kserf.operator.healing.diagnosis.Canary;
 import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.fence.FenceExecutor;
 import io.kserf.operator.healing.fence.FencePreflight;
 import io.kserf.operator.healing.steps.DrainAnnouncer;
+import io.kserf.operator.healing.steps.PodRequests;
+import io.kserf.operator.healing.traffic.DegradedConditions;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
@@ -30,6 +34,7 @@ import io.kserf.operator.kubernetes.apiserver.RequestTimeout;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +70,9 @@ final class PolicyEffects implements PolicyController.Effects {
   private final PolicyChecks checks;
   private final FencePreflight fences;
   private final ConnectionResets resets;
+  private final Canaries canaries;
+  private final GrayFailureReporter grayFailures;
+  private final AddressProber addressProber = new AddressProber();
   private final BackgroundValue<List<String>> drainedNodes;
 
   /**
@@ -73,6 +81,7 @@ final class PolicyEffects implements PolicyController.Effects {
   private final Set<String> recordedProblems = new HashSet<>();
 
   private volatile PortProbeTarget target = new PortProbeTarget(0, List.of());
+  private List<Canary> listedCanaries = List.of();
 
   /** The services that all policies use. */
   record Shared(
@@ -99,6 +108,8 @@ final class PolicyEffects implements PolicyController.Effects {
         new FencePreflight(
             shared.fences(), client, shared.leadership(), clock, runner::requestPass);
     resets = shared.resets();
+    canaries = new Canaries(client, clock, runner::requestPass);
+    grayFailures = new GrayFailureReporter(policy, shared.events(), client);
     drainedNodes = new BackgroundValue<>(clock, runner::requestPass);
   }
 
@@ -114,6 +125,8 @@ final class PolicyEffects implements PolicyController.Effects {
       shared.leases().startWatch();
     }
     if (problem.isEmpty()) {
+      listedCanaries =
+          policy.getSpec().grayFailures().enabled() ? canaries.list(policy) : List.of();
       var evidence = policy.getSpec().evidence();
       target = new PortProbeTarget(evidence.probePort(), evidence.addressTags());
       var prober = agents().map(AgentConnections::portProber);
@@ -147,6 +160,32 @@ final class PolicyEffects implements PolicyController.Effects {
   public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> then) {
     runner.perform(
         () -> agents().orElseThrow().portProber().probe(target, nodes), _ -> Map.of(), then);
+  }
+
+  @Override
+  public List<Canary> canaries() {
+    return listedCanaries;
+  }
+
+  @Override
+  public void probeFrom(
+      String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
+    runner.perform(
+        () -> agents().flatMap(all -> all.to(agent)).map(it -> addressProber.probe(it, addresses)),
+        _ -> Optional.empty(),
+        then);
+  }
+
+  @Override
+  public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
+    runner.perform(
+        () ->
+            Optional.of(
+                PodRequests.podsOn(node, client).stream()
+                    .flatMap(pod -> Canaries.probeAddressOf(pod).stream())
+                    .toList()),
+        _ -> Optional.empty(),
+        then);
   }
 
   @Override
@@ -224,23 +263,30 @@ final class PolicyEffects implements PolicyController.Effects {
       Consumer<SerfHealingPolicyStatus> writer) {
     var factory = new PolicyStatusFactory(policy, runner.clock().instant());
     if (report.problem().isPresent()) {
+      grayFailures.close();
       writer.accept(factory.notReady(report.problem().get()));
       return;
     }
     var result = report.result().orElseThrow();
-    shared.events().metrics().register(policy.getSpec().steps());
+    shared.events().metrics().register(policy.getSpec().allSteps());
     var status =
         factory
             .fencing(fences.check(policy, nodesToFence(policy, result.findings())))
             .connectionResets(resets.readiness(policy))
+            .grayFailures(result.findings(), canaries.maintain(policy))
             .of(
                 result,
                 checks.stepProblems(policy),
                 writeProblems(
-                    policy, result, NodeConditions.reports(policy) ? conditionProblems : Map.of()),
+                    policy,
+                    result,
+                    NodeConditions.reports(policy) || DegradedConditions.reports(policy)
+                        ? conditionProblems
+                        : Map.of()),
                 checks.missingForEndpoints(policy),
                 announceDrains(policy, result));
     writer.accept(status);
+    grayFailures.report(policy, result.findings());
     shared.events().recordChanges(policy, status, result, client);
   }
 
@@ -306,6 +352,8 @@ final class PolicyEffects implements PolicyController.Effects {
   public void close() {
     agents().ifPresent(agents -> agents.portProber().forget(uid));
     fences.close();
+    addressProber.close();
+    grayFailures.close();
     resets.forget(uid);
     onClose.run();
   }

@@ -8,9 +8,11 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.connections.ResetReadiness;
 import io.kserf.operator.healing.diagnosis.Findings;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
 import io.kserf.operator.healing.fence.FencePreflight;
+import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.conditions.Conditions;
 import io.kserf.operator.kubernetes.conditions.Listing;
 import io.kserf.operator.kubernetes.conditions.Problem;
@@ -29,6 +31,8 @@ final class PolicyStatusFactory {
   private static final String STEPS_READY = "StepsReady";
   private static final String REPORTING_READY = "ReportingReady";
   private static final String FENCING_READY = "FencingReady";
+  private static final String GRAY_FAILURE = "GrayFailure";
+  static final String WIDESPREAD = "WidespreadFailure";
   static final String CONNECTION_RESET_READY = "ConnectionResetReady";
 
   private final SerfHealingPolicy policy;
@@ -58,7 +62,7 @@ final class PolicyStatusFactory {
         .setUnknown(STORM_ACTIVE, problem.reason(), problem.message())
         .keepPrevious(STEPS_READY)
         .keepPrevious(REPORTING_READY);
-    Stream.of(FENCING_READY, CONNECTION_RESET_READY)
+    Stream.of(FENCING_READY, CONNECTION_RESET_READY, GRAY_FAILURE)
         .filter(type -> previous.condition(type).isPresent())
         .forEach(type -> conditions.setUnknown(type, problem.reason(), problem.message()));
     return SerfHealingPolicyStatusBuilder.builder(previous)
@@ -111,6 +115,45 @@ final class PolicyStatusFactory {
       conditions.setUnknown(CONNECTION_RESET_READY, "Starting", "the DaemonSet is being created");
     } else {
       conditions.keepPrevious(CONNECTION_RESET_READY);
+    }
+    return this;
+  }
+
+  /**
+   * Adds the gray failures, if the policy detects them.
+   *
+   * @param canaryProblem why the canaries' DaemonSet cannot be written
+   */
+  PolicyStatusFactory grayFailures(Findings findings, Optional<String> canaryProblem) {
+    if (!policy.getSpec().grayFailures().enabled()) {
+      return this;
+    }
+    var network = findings.podNetwork();
+    var failures =
+        findings.examined().stream()
+            .flatMap(node -> node.grayFailure().stream())
+            .sorted(Comparator.comparing(GrayFailure::kind))
+            .toList();
+    var messages =
+        Stream.concat(network.widespread().stream(), failures.stream().map(GrayFailure::message))
+            .toList();
+    int nodes = findings.byName().size();
+    if (!messages.isEmpty()) {
+      var reason =
+          network.widespread().isPresent() ? WIDESPREAD : Json.nameOf(failures.getFirst().kind());
+      conditions.setTrue(GRAY_FAILURE, reason, Listing.ofFirst(5, messages, "; "));
+    } else if (findings.insufficientData().isPresent()) {
+      conditions.setUnknown(GRAY_FAILURE, "InsufficientData", findings.insufficientData().get());
+    } else if (network.answering() < nodes) {
+      conditions.setUnknown(
+          GRAY_FAILURE,
+          "CanariesMissing",
+          canaryProblem.orElse(
+              "the canary pods of only %d of %d nodes have answered: check the pods with the label app.kubernetes.io/name=kserf-canary"
+                  .formatted(network.answering(), nodes)));
+    } else {
+      conditions.setFalse(
+          GRAY_FAILURE, "NoneFound", "the pods of %d nodes are probed".formatted(nodes));
     }
     return this;
   }

@@ -1,7 +1,6 @@
 package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
-import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
@@ -35,8 +34,8 @@ record Verdicts(Map<String, Report> reports) {
     if (!(reportFor(healing).orElse(null) instanceof Report report)) {
       return released;
     }
-    var node = healing.getSpec().node().uid();
-    if (report.result().map(it -> it.verdicts().get(node)).orElse(null)
+
+    if (report.result().map(it -> it.verdicts().get(HealingKey.of(healing))).orElse(null)
         instanceof Diagnosed found) {
       return found;
     }
@@ -86,7 +85,7 @@ record Verdicts(Map<String, Report> reports) {
             report ->
                 report
                     .result()
-                    .map(result -> result.verdicts().get(spec.node().uid()))
+                    .map(result -> result.verdicts().get(HealingKey.down(spec.node().uid())))
                     .map(verdict -> evidenceOf(verdict, report.policy())));
   }
 
@@ -114,7 +113,7 @@ record Verdicts(Map<String, Report> reports) {
     return of(healing) instanceof Diagnosed latest
             && latest.policy().equals(verdict.policy())
             && latest.blocker().map(Blocker::rule).equals(verdict.blocker().map(Blocker::rule))
-            && latest.node().diagnosis() == Diagnosis.NODE_DOWN
+            && latest.node().diagnosis() == healing.getSpec().diagnosis()
             && latest.node().awaySince().equals(verdict.node().awaySince())
         ? latest.observedAt()
         : Instant.EPOCH;

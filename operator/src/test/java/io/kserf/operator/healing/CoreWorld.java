@@ -19,6 +19,8 @@ import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.operator.agents.membership.MemberObservation;
+import io.kserf.operator.healing.diagnosis.Canary;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
@@ -28,6 +30,7 @@ import io.kserf.operator.kubernetes.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,14 +49,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A {@link HealingCore} and its {@link HealingController}s with five nodes, whose evidence a test
- * sets directly. There is no gossip and no network, so a run is fast enough for mutation testing.
+ * A {@link HealingCore} and its {@link HealingController}s with five or more nodes, whose evidence
+ * a test sets directly. There is no gossip and no network, so a run is fast enough for mutation
+ * testing.
  */
 final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, Leadership {
   private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
   private static final Duration TICK = Duration.ofMillis(500);
 
   final SerfHealingPolicy policy;
+  final FakePodNetwork podNetwork;
   final List<SerfHealing> healings = new ArrayList<>();
 
   /** The attempts at steps, such as {@code EXECUTE cordon n1}. */
@@ -87,8 +92,13 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   private AgentReports reports = AgentReports.NONE;
 
   CoreWorld(String spec) {
+    this(spec, 5);
+  }
+
+  CoreWorld(String spec, int size) {
+    podNetwork = new FakePodNetwork(size);
     policy = Healings.policy(spec);
-    for (int i = 1; i <= 5; i++) {
+    for (int i = 1; i <= size; i++) {
       var name = "n" + i;
       var node = Healings.alive(name, START).node();
       node.getMetadata().setCreationTimestamp(Instant.EPOCH.toString());
@@ -100,7 +110,8 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   }
 
   static String ipOf(String name) {
-    return name.replace("n", "10.0.0.");
+    int number = Integer.parseInt(name.substring(1));
+    return "10.0.%d.%d".formatted(number / 256, number % 256);
   }
 
   void setMember(String name, ObservedMemberStatus status, boolean isUnreachable) {
@@ -238,7 +249,9 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
     var report = AgentReport.unknown(new AgentEndpoint(name, ipOf(name), "", false), START);
     return silentAgents.contains(name)
         ? report.unreachable("no answer", START)
-        : report.answering(AgentView.of(name, List.copyOf(members.values())), START);
+        : report.answering(
+            name.matches("n[1-5]") ? AgentView.of(name, List.copyOf(members.values())) : null,
+            START);
   }
 
   @Override
@@ -247,6 +260,35 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
     names.forEach(
         it -> results.put(it, new PortProbeResult(10250, 3, silentPorts.contains(it) ? 0 : 3)));
     answers.add(() -> then.accept(results));
+  }
+
+  @Override
+  public List<Canary> canaries() {
+    return podNetwork.canaries();
+  }
+
+  @Override
+  public void probeFrom(
+      String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
+    var probe =
+        Optional.of(podNetwork.probe(agent, addresses)).filter(_ -> !silentAgents.contains(agent));
+    answers.add(() -> then.accept(probe));
+  }
+
+  @Override
+  public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
+    answers.add(() -> then.accept(Optional.of(podNetwork.podsOn(node))));
+  }
+
+  @Override
+  public void writeDegraded(
+      Node node, Optional<GrayFailure> failure, Consumer<Optional<String>> then) {
+    setCondition(
+        ResourceNames.nameOf(node),
+        NodeHealth.DEGRADED_CONDITION,
+        failure.isPresent() ? "True" : "",
+        "");
+    answers.add(() -> then.accept(Optional.empty()));
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator;
 import io.kserf.operator.healing.traffic.NodeConditions.Report;
 import io.kserf.operator.healing.traffic.PodReadiness.Scope;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -348,9 +350,11 @@ class HealingCoreTest {
           name,
           it -> it.getMetadata().getLabels().put("node-role.kubernetes.io/control-plane", ""));
       world.runFor(1);
-      world.create(
-          PolicyController.newHealing(world.policy, world.health(name), List.of(), world.now),
-          _ -> {});
+      var down =
+          NodeHealthBuilder.builder(world.health(name))
+              .finding(NodeHealthEvaluator.Finding.of(Diagnosis.NODE_DOWN, ""))
+              .build();
+      world.create(PolicyController.newHealing(world.policy, down, List.of(), world.now), _ -> {});
     }
     world.runFor(10);
     assertThat(world.attempts).containsExactly(CORDON);

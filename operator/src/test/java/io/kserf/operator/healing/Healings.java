@@ -65,7 +65,9 @@ public final class Healings {
         Optional.of(awaySince).filter(_ -> isDown),
         Optional.empty(),
         true,
-        false);
+        false,
+        Optional.empty(),
+        Instant.EPOCH);
   }
 
   /** A Ready node whose UID is its name, and whose member is alive. */
@@ -79,7 +81,9 @@ public final class Healings {
         Optional.empty(),
         Optional.of(upSince),
         false,
-        false);
+        false,
+        Optional.empty(),
+        Instant.EPOCH);
   }
 
   private static Node node(String name) {

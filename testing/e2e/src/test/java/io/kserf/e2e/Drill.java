@@ -293,6 +293,9 @@ final class Drill implements AutoCloseable {
       }
       fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", policy);
     }
+    if (contains(sample, "grayFailures:")) {
+      fleet.kubectl("wait", "--for=condition=GrayFailure=False", "--timeout=5m", policy);
+    }
     if (resetsConnections(sample)) {
       fleet.kubectl("wait", "--for=condition=ConnectionResetReady", "--timeout=2m", policy);
     }

@@ -29,7 +29,7 @@ final class FaultsBenchmark {
   private static final int RUNS = Integer.getInteger("faults.runs", 1);
 
   /** The nodes that fail run no control plane and no operator. The other benchmarks cover those. */
-  private static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
+  static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
 
   private static final Set<Workload> WORKLOADS =
       EnumSet.range(Workload.REPLICAS, Workload.DATABASE);

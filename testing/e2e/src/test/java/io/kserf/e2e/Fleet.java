@@ -21,6 +21,7 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.binaries.Repository;
 import java.time.Duration;
@@ -141,6 +142,17 @@ final class Fleet implements AutoCloseable {
         .filter(condition -> condition.getType().equals(type))
         .map(condition -> condition.getStatus())
         .findFirst()
+        .orElse("");
+  }
+
+  /** The reason and the message of the condition GrayFailure of the sample policy. */
+  String grayFailure() {
+    return api.resources(SerfHealingPolicy.class)
+        .withName("gray-failures")
+        .require()
+        .getStatus()
+        .condition("GrayFailure")
+        .map(it -> it.reason() + ": " + it.message())
         .orElse("");
   }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * postrouting:        ct status &amp; (dnat|confirmed) == dnat drop
  * prerouting, output: ct status dnat tcp flags &amp; (syn|ack) == syn drop
- * prerouting, output: reject with tcp reset
+ * prerouting, output: tcp dport != 9 reject with tcp reset
  * </pre>
  */
 final class Nftables implements AutoCloseable {
@@ -43,6 +43,8 @@ final class Nftables implements AutoCloseable {
   private static final int CT_SRC_IP = 19;
   private static final int CT_SRC_IP6 = 21;
   private static final int PAYLOAD_TRANSPORT_HEADER = 2;
+  private static final int CMP_NOT_EQUAL = 1;
+  private static final int TCP_DESTINATION_PORT_OFFSET = 2;
   private static final int TCP_FLAGS_OFFSET = 13;
   private static final byte SYN = 0x02;
   private static final byte ACK = 0x10;
@@ -100,14 +102,15 @@ final class Nftables implements AutoCloseable {
       node.pods().forEach(range -> batch.writeBytes(rule(Chain.POSTROUTING, range, dropNew)));
       node.hosts().forEach(host -> batch.writeBytes(rule(Chain.POSTROUTING, host, dropNew)));
     }
-    var reject = expression("reject", number(1, REJECT_TCP_RST));
+    // An agent would take a reset of its probe for an answer from the pod.
+    var reject = concat(isNotProbe(), expression("reject", number(1, REJECT_TCP_RST)));
     // A SYN that meets the entry of an earlier connection is not refused, so that the client
     // repeats it
     // after the entry has been deleted.
     var dropSyn =
         concat(
             status(Conntrack.DNAT, Conntrack.DNAT),
-            tcpFlags(),
+            tcpHeader(TCP_FLAGS_OFFSET, 1),
             and(new byte[] {SYN | ACK}),
             equalTo(SYN),
             drop());
@@ -165,13 +168,20 @@ final class Nftables implements AutoCloseable {
         equalTo(Netlink.hostOrder(Integer.BYTES).putInt(value).array()));
   }
 
-  private static byte[] tcpFlags() {
+  private static byte[] isNotProbe() {
+    var port = new byte[] {0, WatchedNode.POD_PROBE_PORT};
+    return concat(
+        tcpHeader(TCP_DESTINATION_PORT_OFFSET, port.length),
+        expression("cmp", number(1, REGISTER), number(2, CMP_NOT_EQUAL), data(3, port)));
+  }
+
+  private static byte[] tcpHeader(int offset, int length) {
     return expression(
         "payload",
         number(1, REGISTER),
         number(2, PAYLOAD_TRANSPORT_HEADER),
-        number(3, TCP_FLAGS_OFFSET),
-        number(4, 1));
+        number(3, offset),
+        number(4, length));
   }
 
   private static byte[] load(String source, int key) {

@@ -16,13 +16,26 @@ import java.util.stream.Stream;
  *     life. Empty if the node is {@link #spared}
  * @param pods the addresses of the node's pods; empty while they are not known
  * @param isEnforced false if connections to the node are only counted
+ * @param isDegraded whether the node is alive, but some nodes cannot reach its pods. Then {@code
+ *     probes} has the address of its canary pod instead
  */
-public record WatchedNode(String name, List<Address> probes, List<Cidr> pods, boolean isEnforced) {
+public record WatchedNode(
+    String name, List<Address> probes, List<Cidr> pods, boolean isEnforced, boolean isDegraded) {
+  /**
+   * The port at which pods are probed. It is the discard port, so no application sees the probes.
+   */
+  public static final int POD_PROBE_PORT = 9;
+
   private static final int SAMPLES_PER_RANGE = 3;
 
   public WatchedNode {
     probes = List.copyOf(probes);
     pods = List.copyOf(pods);
+  }
+
+  /** A node that is probed only while its member is lost. */
+  public WatchedNode(String name, List<Address> probes, List<Cidr> pods, boolean isEnforced) {
+    this(name, probes, pods, isEnforced, false);
   }
 
   /** Returns a node whose connections are never reset. Its member still counts as alive or lost. */
@@ -35,7 +48,8 @@ public record WatchedNode(String name, List<Address> probes, List<Cidr> pods, bo
         node.name(),
         node.probes().stream().map(Address::parse).toList(),
         node.pods().stream().map(Cidr::parse).toList(),
-        node.isEnforced());
+        node.isEnforced(),
+        node.isDegraded());
   }
 
   public ResetSync.Node toRpc() {
@@ -43,12 +57,14 @@ public record WatchedNode(String name, List<Address> probes, List<Cidr> pods, bo
         name,
         probes.stream().map(Address::toString).toList(),
         pods.stream().map(Cidr::toString).toList(),
-        isEnforced);
+        isEnforced,
+        isDegraded);
   }
 
   /** Returns this node with only those ranges of pods that match. */
   public WatchedNode withOnlyPods(Predicate<Cidr> filter) {
-    return new WatchedNode(name, probes, pods.stream().filter(filter).toList(), isEnforced);
+    return new WatchedNode(
+        name, probes, pods.stream().filter(filter).toList(), isEnforced, isDegraded);
   }
 
   public boolean isSpared() {

@@ -1,7 +1,9 @@
 package io.kserf.daemon.rpc;
 
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.SerfMember;
+import io.kserf.swim.Address;
 import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +14,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +75,11 @@ final class PortProber {
     Map<SerfMember, List<InetSocketAddress>> addresses = new LinkedHashMap<>();
     members.forEach(member -> addresses.put(member, addresses(member, port, addressTags)));
     var answeringAddresses = answering(addresses.values().stream().flatMap(List::stream).toList());
+    answeringAddresses.addAll(
+        addresses.values().stream()
+            .flatMap(List::stream)
+            .filter(lateAnswers::containsKey)
+            .toList());
     var answering = new ArrayList<String>();
     var answeringPartly = new ArrayList<String>();
     var silent = new ArrayList<String>();
@@ -94,6 +102,23 @@ final class PortProber {
           }
         });
     return new RpcPortProbe(answering.stream().sorted().toList(), answeringPartly, silent);
+  }
+
+  /**
+   * @throws IllegalArgumentException if a text is not an IP address with a port
+   * @throws UncheckedIOException if this machine cannot open sockets
+   */
+  RpcAddressProbe probe(List<String> texts) {
+    var addresses = new HashMap<String, InetSocketAddress>();
+    for (var text : texts) {
+      var address = Address.parse(text);
+      addresses.put(
+          text, new InetSocketAddress(InetAddress.ofLiteral(address.ipText()), address.port()));
+    }
+    var prompt = answering(List.copyOf(addresses.values()));
+    return new RpcAddressProbe(
+        texts.stream().filter(text -> prompt.contains(addresses.get(text))).toList(),
+        texts.stream().filter(text -> lateAnswers.containsKey(addresses.get(text))).toList());
   }
 
   private static List<InetSocketAddress> addresses(
@@ -126,14 +151,18 @@ final class PortProber {
         }
         connections.await(WAIT, answering::add);
       } finally {
-        Thread.startVirtualThread(() -> awaitLateAnswers(connections, start));
+        if (connections.pending().isEmpty()) {
+          connections.close();
+        } else {
+          Thread.startVirtualThread(() -> awaitLateAnswers(connections, start));
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     long now = nanoTime.getAsLong();
     lateAnswers.values().removeIf(until -> now - until > 0);
-    addresses.stream().filter(lateAnswers::containsKey).forEach(answering::add);
+
     return answering;
   }
 

@@ -7,6 +7,7 @@ import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.ConfigException;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.node.Query;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.rpc.protocol.RpcPortProbe;
@@ -154,6 +155,7 @@ final class RpcSession implements AutoCloseable {
       case RpcRequest.Stats _ -> answer(seq, new RpcResponse.Stats(AgentStats.of(agent)));
       case RpcRequest.GetCoordinate r -> coordinate(seq, agent.serf().coordinate(r.node()));
       case RpcRequest.ProbePort r -> answer(seq, probePort(r));
+      case RpcRequest.ProbeAddresses r -> answer(seq, probeAddresses(r));
       case RpcRequest.CompareViews _ -> compareViews(seq);
       case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
@@ -365,6 +367,12 @@ final class RpcSession implements AutoCloseable {
   private void compareViews(long seq) throws InterruptedException {
     var result = new ViewCollector(SpectatorConfig.of(agent.serf())).compare();
     answer(seq, RpcMembers.comparison(result));
+  }
+
+  private RpcAddressProbe probeAddresses(RpcRequest.ProbeAddresses request) {
+    int limit = RpcRequest.ProbeAddresses.MAX_ADDRESSES;
+    require(request.addresses().size() <= limit, "More than " + limit + " addresses");
+    return portProber.probe(request.addresses());
   }
 
   private RpcPortProbe probePort(RpcRequest.ProbePort request) {

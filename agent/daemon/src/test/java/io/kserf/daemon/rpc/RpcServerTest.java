@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -108,6 +109,16 @@ class RpcServerTest {
     assertThatThrownBy(() -> client.query(tooLarge, answer -> {}))
         .isInstanceOf(RpcException.class)
         .hasMessageContaining("user event exceeds configured limit of 512 bytes before encoding");
+  }
+
+  @Test
+  void openAndClosedAddressesAnswerAProbe() {
+    var addresses = List.of(served.rpcAddress(), "127.0.0.1:9");
+    assertThatThrownBy(() -> client.probeAddresses(List.of("nosuch:9")))
+        .hasMessageContaining("nosuch");
+    assertThatThrownBy(() -> client.probeAddresses(Collections.nCopies(101, "127.0.0.1:9")))
+        .hasMessageContaining("More than 100");
+    assertThat(client.probeAddresses(addresses).prompt()).isEqualTo(addresses);
   }
 
   @Test

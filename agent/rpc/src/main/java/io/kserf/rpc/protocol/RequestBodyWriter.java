@@ -44,6 +44,7 @@ final class RequestBodyWriter {
               .strings("AddressTags", r.addressTags())
               .strings("Nodes", r.nodes())
               .field("Port", r.port());
+      case RpcRequest.ProbeAddresses r -> out.struct(1).strings("Addresses", r.addresses());
       case RpcRequest.SyncHandlers r -> HandlerSync.write(out, r);
       case RpcRequest.SyncResets r -> ResetSync.write(out, r);
       case RpcRequest.Members _,

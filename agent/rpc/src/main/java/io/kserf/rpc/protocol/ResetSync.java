@@ -16,8 +16,14 @@ public final class ResetSync {
    * @param probes IP addresses with ports
    * @param pods address ranges in CIDR notation
    * @param isEnforced false if connections to this node are only counted
+   * @param isDegraded whether to probe the node although its member may be alive
    */
-  public record Node(String name, List<String> probes, List<String> pods, boolean isEnforced) {}
+  public record Node(
+      String name,
+      List<String> probes,
+      List<String> pods,
+      boolean isEnforced,
+      boolean isDegraded) {}
 
   /**
    * @param problem why the receiver would not reset its connections if another node failed now;
@@ -29,7 +35,8 @@ public final class ResetSync {
   static void write(MsgpackEncoder out, RpcRequest.SyncResets request) {
     out.struct(4).field("Base", request.base()).name("Nodes").list(request.nodes().size());
     for (Node node : request.nodes()) {
-      out.struct(4)
+      out.struct(5)
+          .field("Degraded", node.isDegraded())
           .field("Enforce", node.isEnforced())
           .field("Name", node.name())
           .strings("Pods", node.pods())
@@ -50,7 +57,11 @@ public final class ResetSync {
 
   private static Node readNode(MsgpackStruct node) {
     return new Node(
-        node.string("Name"), node.strings("Probes"), node.strings("Pods"), node.bool("Enforce"));
+        node.string("Name"),
+        node.strings("Probes"),
+        node.strings("Pods"),
+        node.bool("Enforce"),
+        node.bool("Degraded"));
   }
 
   /** The problem is shortened, because the operator shows it in a status. */

@@ -25,6 +25,8 @@ final class ResponseBodies {
               .strings("AnsweringPartly", b.answeringPartly())
               .strings("Silent", b.silent())
               .strings("Unknown", b.unknown());
+      case RpcAddressProbe b ->
+          out.struct(2).strings("Late", b.late()).strings("Prompt", b.prompt());
       case RpcComparison b -> comparison(out, b);
       case RpcResponse.Sent b -> out.struct(1).unsigned("LTime", b.lamportTime());
       case HandlerSync.Report b -> HandlerSync.write(out, b);
@@ -162,6 +164,10 @@ final class ResponseBodies {
         body.strings("AnsweringPartly"),
         body.strings("Silent"),
         body.strings("Unknown"));
+  }
+
+  static RpcAddressProbe addressesProbed(MsgpackStruct body) {
+    return new RpcAddressProbe(body.strings("Prompt"), body.strings("Late"));
   }
 
   static RpcComparison viewsCompared(MsgpackStruct body) {

@@ -34,6 +34,7 @@ public sealed interface RpcRequest {
       case Stats _ -> "stats";
       case GetCoordinate _ -> "get-coordinate";
       case ProbePort _ -> "probe-port";
+      case ProbeAddresses _ -> "probe-addresses";
       case CompareViews _ -> "compare-views";
       case LamportTime _ -> "lamport-time";
       case SyncHandlers _ -> "sync-handlers";
@@ -181,6 +182,16 @@ public sealed interface RpcRequest {
   record ProbePort(List<String> nodes, int port, List<String> addressTags) implements RpcRequest {
     /** The maximum number of nodes in one request. */
     public static final int MAX_NODES = 100;
+  }
+
+  /**
+   * A Kserf extension that checks whether TCP addresses answer.
+   *
+   * @param addresses IP addresses with ports
+   */
+  record ProbeAddresses(List<String> addresses) implements RpcRequest {
+    /** The maximum number of addresses in one request. */
+    public static final int MAX_ADDRESSES = 100;
   }
 
   /** A Kserf extension that compares the member lists of all members. */

@@ -100,6 +100,7 @@ public final class RpcRequestReader {
               b ->
                   new RpcRequest.ProbePort(
                       b.strings("Nodes"), b.u16("Port"), b.strings("AddressTags")));
+      case "probe-addresses" -> body(b -> new RpcRequest.ProbeAddresses(b.strings("Addresses")));
       case "query" -> query(body());
       case "sync-handlers" -> HandlerSync.readRequest(body());
       case "sync-resets" -> ResetSync.readRequest(body());

@@ -17,6 +17,7 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
           Keys,
           Stats,
           Coordinate,
+          RpcAddressProbe,
           RpcPortProbe,
           Sent,
           RpcComparison,

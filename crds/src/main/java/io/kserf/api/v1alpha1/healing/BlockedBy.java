@@ -28,6 +28,10 @@ public enum BlockedBy {
   @JsonProperty("StartRate")
   START_RATE,
 
+  /** Another degraded node is being healed, or three were healed within the last hour. */
+  @JsonProperty("DegradedLimit")
+  DEGRADED_LIMIT,
+
   /** {@code limits.cooldown}. */
   @JsonProperty("Cooldown")
   COOLDOWN,

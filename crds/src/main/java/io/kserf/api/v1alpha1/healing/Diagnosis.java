@@ -2,7 +2,10 @@ package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The operator's conclusion about a node. Only {@link #NODE_DOWN} allows steps. */
+/**
+ * The operator's conclusion about a node. Only {@link #DEGRADED} and {@link #NODE_DOWN} allow
+ * steps.
+ */
 public enum Diagnosis {
   /** The node's member is alive, or the node has no member and its kubelet works. */
   @JsonProperty("Healthy")
@@ -30,6 +33,10 @@ public enum Diagnosis {
   /** Some agents, or the operator, can reach the node and others cannot. */
   @JsonProperty("Partitioned")
   PARTITIONED,
+
+  /** The node is alive, but its pods are unreachable, it loses packets, or its kubelet hangs. */
+  @JsonProperty("Degraded")
+  DEGRADED,
 
   /** All required evidence shows that the node is down. */
   @JsonProperty("NodeDown")

@@ -15,32 +15,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The desired healing. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(value = StepRules.HAS_DELAY, message = StepRules.HAS_DELAY_MESSAGE)
 @ValidationRule(
-    value =
-        "!self.steps.exists(step, "
-            + SerfHealingPolicySpec.IRREVERSIBLE
-            + ") || (self.steps.exists(step, "
-            + "has(step.after)"
-            + ") && self.steps.map(step, "
-            + "has(step.after)"
-            + ").indexOf(true) <= self.steps.map(step, "
-            + SerfHealingPolicySpec.IRREVERSIBLE
-            + ").indexOf(true))",
-    message =
-        "a step that cannot be undone (a NoExecute taint, evict, fence, deleteMachine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
-@ValidationRule(
-    value =
-        "!self.steps.exists(step, has(step.evict) || has(step.replacePods)) || (self.steps.exists(step, "
-            + SerfHealingPolicySpec.KEEPS_PODS_AWAY
-            + ") && self.steps.map(step, "
-            + SerfHealingPolicySpec.KEEPS_PODS_AWAY
-            + ").indexOf(true) < self.steps.map(step, has(step.evict) || has(step.replacePods)).indexOf(true))",
-    message =
-        "a step evict or replacePods needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
+    value = StepRules.KEEPS_PODS_AWAY_FIRST,
+    message = StepRules.KEEPS_PODS_AWAY_FIRST_MESSAGE)
 @ValidationRule(
     value = "size(self.steps.filter(step, has(step.fence))) <= 1",
     message = "a policy has at most one fence: list several methods in it instead")
@@ -79,6 +62,9 @@ public record SerfHealingPolicySpec(
         @Default("[]")
         @Size(max = 8)
         List<HealingStep> steps,
+    @JsonPropertyDescription("The detection and healing of nodes that work only in part.")
+        @Default("{}")
+        GrayFailures grayFailures,
     @JsonPropertyDescription(
             "Observe: the operator only records what it would do, and needs no permissions to change nodes or pods. It still"
                 + " undoes steps that ran in mode Enforce. Enforce: the operator runs the steps. Default: Observe.")
@@ -89,14 +75,6 @@ public record SerfHealingPolicySpec(
         @Default("false")
         boolean suspend) {
 
-  /** {@link HealingStep#isIrreversible} as a CEL expression. */
-  static final String IRREVERSIBLE =
-      "has(step.evict) || has(step.fence) || has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
-
-  /** A CEL expression for a step that keeps new pods off the node. */
-  static final String KEEPS_PODS_AWAY =
-      "has(step.cordon) || (has(step.taint) && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule'))";
-
   public SerfHealingPolicySpec {
     nodeSelector = Objects.requireNonNullElse(nodeSelector, new LabelSelector(Map.of(), List.of()));
     evidence = Objects.requireNonNullElse(evidence, HealingEvidence.DEFAULT);
@@ -106,7 +84,22 @@ public record SerfHealingPolicySpec(
     traffic = Objects.requireNonNullElse(traffic, HealingTraffic.DEFAULT);
     nodeCondition = Objects.requireNonNullElse(nodeCondition, new NodeCondition(true));
     steps = ImmutableCopies.of(steps);
+    grayFailures = Objects.requireNonNullElse(grayFailures, GrayFailures.DEFAULT);
     mode = Objects.requireNonNullElse(mode, Mode.OBSERVE);
+  }
+
+  /** Returns the steps for a node that is down, followed by those for a degraded node. */
+  public List<HealingStep> allSteps() {
+    return Stream.concat(steps.stream(), grayFailures.steps().stream()).toList();
+  }
+
+  /** Returns the steps for a node with this diagnosis; empty if the diagnosis allows none. */
+  public List<HealingStep> stepsFor(Diagnosis diagnosis) {
+    return switch (diagnosis) {
+      case NODE_DOWN -> steps;
+      case DEGRADED -> grayFailures.steps();
+      default -> List.of();
+    };
   }
 
   /** The condition SerfReachable. */

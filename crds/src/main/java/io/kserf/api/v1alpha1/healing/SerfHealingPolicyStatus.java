@@ -21,7 +21,7 @@ public record SerfHealingPolicyStatus(
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("Number of selected nodes, by state.") @Nullable NodeCounts nodes,
     @JsonPropertyDescription(
-            "Up to 20 nodes that may be down and have no SerfHealing, with the reason.")
+            "Up to 20 nodes that are degraded or may be down, and have no SerfHealing, with the reason.")
         @Size(max = 20)
         List<PendingNode> pendingNodes,
     @JsonPropertyDescription(
@@ -39,7 +39,7 @@ public record SerfHealingPolicyStatus(
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
                 + " allows, so no healing starts or continues. StepsReady: a preflight check of"
                 + " the steps found no problem. ReportingReady: the condition of nodes and the"
-                + " readiness of their pods could be written. FencingReady: the power state of every healthy node could be read, and is On. ConnectionResetReady: every node can reset connections."
+                + " readiness of their pods could be written. FencingReady: the power state of every healthy node could be read, and is On. ConnectionResetReady: every node can reset connections. GrayFailure: a node or a path works only in part."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)

@@ -3,6 +3,7 @@ package io.kserf.api.v1alpha1.healing;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -12,6 +13,7 @@ import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,8 @@ public record SerfHealingSpec(
             "When the operator last saw the node's kubelet renew its Lease, by the same clock as failureTime. Not set if the operator has seen no renewal since it started or last lost contact with the cluster.")
         @Size(max = 64)
         @Nullable Instant lastHeartbeatTime,
-    @JsonPropertyDescription("The time since which the node has shown no sign of life.")
+    @JsonPropertyDescription(
+            "The time since which the node has shown no sign of life, or has been degraded.")
         @Required
         @Size(max = 64)
         Instant failureTime,
@@ -49,7 +52,11 @@ public record SerfHealingSpec(
         @Required
         @Size(max = 64)
         Instant startTime,
-    @JsonPropertyDescription("The evidence that the node is down.") @Required @Size(max = 4096)
+    @JsonPropertyDescription(
+            "NodeDown or Degraded. The steps run only while the node has this diagnosis. Default: NodeDown.")
+        @Default("NodeDown")
+        Diagnosis diagnosis,
+    @JsonPropertyDescription("The evidence for the diagnosis.") @Required @Size(max = 4096)
         String evidence,
     @JsonPropertyDescription(
             "The mode of the policy. In mode Observe, the steps are only recorded.")
@@ -61,6 +68,7 @@ public record SerfHealingSpec(
         List<HealingStep> steps) {
 
   public SerfHealingSpec {
+    diagnosis = Objects.requireNonNullElse(diagnosis, Diagnosis.NODE_DOWN);
     steps = ImmutableCopies.of(steps);
   }
 

@@ -1,5 +1,6 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
@@ -14,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,7 @@ final class ActionOracle {
   private static final Duration COOLDOWN = Duration.ofMinutes(5);
 
   Instant lastStep = Instant.EPOCH;
+  final Set<String> degradedSteps = new LinkedHashSet<>();
 
   private final SimulatedCluster cluster;
   private final HealingOracle oracle;
@@ -92,6 +96,10 @@ final class ActionOracle {
     oracle.all().forEach(MachineHistory::sample);
     var step = healing.getSpec().steps().get(index);
     var what = "gets step " + step.title();
+    if (healing.getSpec().diagnosis() == Diagnosis.DEGRADED) {
+      onDegradedStep(machine, delayOf(healing.getSpec().steps(), index), what);
+      return;
+    }
     var delay =
         step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : shortOutageOf(machine);
     if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {
@@ -105,6 +113,19 @@ final class ActionOracle {
     if (step.isIrreversible() && step.fence() == null) {
       lastIrreversible.put(machine, new IrreversibleStep(healing, operator, lastStep));
     }
+  }
+
+  /**
+   * The fault must be the machine's own, so neither a path nor a fault of all nodes allows a step.
+   */
+  private void onDegradedStep(SimulatedMachine machine, Duration delay, String what) {
+    var history = oracle.historyOf(machine);
+    var failure = history.lastGrayFailure;
+    boolean isDegraded = failure.lasted(delay) && !history.isOlder(failure.end(), grace());
+    if (!isDegraded && !history.wasAwayFor(delay.plus(SHORT_OUTAGE), grace())) {
+      oracle.report(Rule.STEPS, machine, "was not degraded for long enough, and " + what);
+    }
+    degradedSteps.add(machine.name + " " + what);
   }
 
   /** A request to turn a machine off is judged like a step of the fence's healing. */

@@ -227,6 +227,11 @@ record HealingScenario(long seed, List<Injection> injections) {
     injections.forEach(
         it -> cluster.in(WARM_UP.plus(it.at()), () -> it.fault().inject(cluster, it.seed())));
     onStart.accept(cluster, oracle);
+    return runToEnd(cluster, oracle);
+  }
+
+  /** Runs until all faults have ended and the cluster has settled. */
+  static HealingOracle.Result runToEnd(SimulatedCluster cluster, HealingOracle oracle) {
     while (cluster.sinceLastFault().compareTo(COOL_DOWN) < 0 || !oracle.isSettled()) {
       cluster.network.time().run(Duration.ofSeconds(1));
     }

@@ -41,6 +41,7 @@ final class MachineHistory {
   /** When the kernel last fell silent during an absence, as when a hung machine dies. */
   Instant lastRelapse = Instant.EPOCH;
 
+  Absence lastGrayFailure = new Absence(Instant.EPOCH, Instant.EPOCH, false);
   Instant lastFault = Instant.EPOCH;
   Instant lastWithoutAgent;
 
@@ -98,9 +99,13 @@ final class MachineHistory {
     wasOnWhileAway = isAway && (wasOnWhileAway || machine.isOn());
     isDegraded =
         machine.slowness().isPositive()
+            || machine.degradedSince.isPresent()
             || (isAway
                 ? machine.isOn() && !machine.isFrozen() && machinesReachedBy(agent) > 1
                 : (machine.hasAgent() && !agent.isAtWork()) || !isLinkedToApiServers(agent));
+    if (machine.degradedSince.isPresent()) {
+      lastGrayFailure = new Absence(machine.degradedSince.get(), now, false);
+    }
     lastDegraded = isDegraded ? now : lastDegraded;
     lastFault = isAway || isDegraded ? now : lastFault;
     boolean hasAgent = machine.hasAgent() && !machine.hasLeft;

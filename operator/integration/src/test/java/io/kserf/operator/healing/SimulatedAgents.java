@@ -10,6 +10,7 @@ import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.SerfMember;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ final class SimulatedAgents {
   private static final Duration PROBE_PATIENCE = Duration.ofSeconds(10);
   private static final Duration LATE_ANSWER_MARGIN = Duration.ofSeconds(1);
   private static final Duration PROBE_REQUEST_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration ADDRESS_PROBE_TIMEOUT = Duration.ofSeconds(3);
 
   private final SimulatedCluster cluster;
   private final SimulatedProcess operator;
@@ -172,6 +175,64 @@ final class SimulatedAgents {
             }
           });
     }
+  }
+
+  void probeFrom(String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
+    var answer = new AtomicReference<RpcAddressProbe>();
+    var finish = once(() -> then.accept(Optional.ofNullable(answer.get())));
+    operator.after(ADDRESS_PROBE_TIMEOUT, finish);
+    if (cluster.machines.get(agent) instanceof SimulatedMachine prober) {
+      var rpc = prober.hosts.kubelet();
+      Consumer<RpcAddressProbe> reply =
+          probe ->
+              rpc.process()
+                  .push(
+                      address,
+                      ADDRESS_PROBE_TIMEOUT,
+                      () -> {
+                        answer.set(probe);
+                        finish.run();
+                      });
+      operator.push(
+          rpc.address(), ADDRESS_PROBE_TIMEOUT, () -> probeAddresses(prober, addresses, reply));
+    }
+  }
+
+  private void probeAddresses(
+      SimulatedMachine prober, List<String> addresses, Consumer<RpcAddressProbe> reply) {
+    if (!prober.hasAgent() || prober.isAgentFrozen()) {
+      return;
+    }
+    var kernel = prober.hosts.kernel().process();
+    var start = cluster.now();
+    var prompt = new ArrayList<String>();
+    for (var target : addresses) {
+      cluster
+          .podNetwork
+          .kernelBehind(target, prober)
+          .ifPresent(
+              to ->
+                  kernel.connect(
+                      to,
+                      PROBE_PATIENCE,
+                      () -> {
+                        if (cluster.since(start).compareTo(PROBE_WAIT) > 0) {
+                          prober.lateAnswers.put(
+                              target,
+                              cluster.now().plus(cluster.since(start)).plus(LATE_ANSWER_MARGIN));
+                        } else {
+                          prompt.add(target);
+                        }
+                      }));
+    }
+    kernel.after(
+        PROBE_WAIT,
+        () -> {
+          prober.lateAnswers.values().removeIf(cluster.now()::isAfter);
+          reply.accept(
+              new RpcAddressProbe(
+                  prompt, addresses.stream().filter(prober.lateAnswers::containsKey).toList()));
+        });
   }
 
   private static Runnable once(Runnable task) {

@@ -32,6 +32,7 @@ final class SimulatedCluster {
   final Shape shape;
   final VirtualNetwork network;
   final ControlPlane controlPlane;
+  final SimulatedPodNetwork podNetwork = new SimulatedPodNetwork(this);
   final List<VirtualHost<SimulatedProcess>> apiServers = new ArrayList<>();
 
   /** The machines that have a Node, sorted by its name. */

@@ -71,6 +71,12 @@ final class SimulatedMachine {
 
   boolean isFencedByUser;
 
+  /** Whether the kubelet alone hangs. */
+  boolean isKubeletHung;
+
+  /** When the machine's own gray failure started; empty if it has none. */
+  Optional<Instant> degradedSince = Optional.empty();
+
   private final SimulatedCluster cluster;
   private int apiServerIndex;
 
@@ -164,7 +170,7 @@ final class SimulatedMachine {
     kubelet.call(
         cluster.apiServers.get(apiServerIndex % cluster.apiServers.size()).address(),
         RENEW_TIMEOUT,
-        () -> Optional.of(cluster.controlPlane.renew(this)),
+        () -> isKubeletHung ? Optional.empty() : Optional.of(cluster.controlPlane.renew(this)),
         renewed -> {
           apiServerIndex += renewed.isPresent() ? 0 : 1;
           var next =

@@ -11,6 +11,8 @@ import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.LostMachines;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.healing.ControlPlane.Kind;
+import io.kserf.operator.healing.diagnosis.Canary;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.traffic.LastEndpoints;
 import io.kserf.operator.healing.traffic.NodeConditions;
@@ -20,6 +22,7 @@ import io.kserf.operator.kubernetes.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.leadership.LeaderElection;
+import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.net.HttpURLConnection;
@@ -288,6 +291,13 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
         answer -> then.accept(failureOf(answer)));
   }
 
+  /** The simulated Nodes do not store this condition, so a new leader gets no help from it. */
+  @Override
+  public void writeDegraded(
+      Node node, Optional<GrayFailure> failure, Consumer<Optional<String>> then) {
+    write(Kind.NODE, () -> node, answer -> then.accept(failureOf(answer)));
+  }
+
   @Override
   public boolean manages(SerfHealingPolicy policy) {
     return true;
@@ -328,6 +338,28 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     @Override
     public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> then) {
       agents.probe(nodes, andPass(then));
+    }
+
+    @Override
+    public List<Canary> canaries() {
+      return cluster.podNetwork.canaries();
+    }
+
+    @Override
+    public void probeFrom(
+        String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
+      agents.probeFrom(agent, addresses, andPass(then));
+    }
+
+    @Override
+    public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
+      request(
+          () ->
+              canaries().stream()
+                  .filter(it -> it.node().equals(node))
+                  .map(Canary::address)
+                  .toList(),
+          andPass(then));
     }
 
     @Override

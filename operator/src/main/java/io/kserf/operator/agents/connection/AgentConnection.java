@@ -232,7 +232,8 @@ public final class AgentConnection implements AutoCloseable {
     return newClient(timeouts.slowCall().multipliedBy(3));
   }
 
-  private RpcClient newClient(Duration call) {
+  /** Opens a separate connection with this timeout for each request. */
+  public RpcClient newClient(Duration call) {
     return RpcClient.connect(options.withTimeouts(timeouts.connect(), call));
   }
 

@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.agents.RepeatedWork;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
@@ -215,7 +216,8 @@ final class ClusterResets implements AutoCloseable {
         PAUSE_PER_NODE
             .multipliedBy(round.agents().size())
             .plus(isChanged ? Duration.ZERO : isBusy ? BUSY_INTERVAL : IDLE_INTERVAL);
-    if (!isNewSpec && !(isChanged && isUrgent) && now.isBefore(syncedAt.plus(pause))) {
+    boolean mayAvoid = isUrgent || watched.values().stream().anyMatch(WatchedNode::isDegraded);
+    if (!isNewSpec && !(isChanged && mayAvoid) && now.isBefore(syncedAt.plus(pause))) {
       return;
     }
     var results =

@@ -14,11 +14,13 @@ import io.kserf.swim.Cidr;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,11 +35,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every Node is listed, so that the nodes can ignore the members of deleted Nodes.
  *   <li>A node is spared if it is not selected, is paused or exempt, or if the operator knows it to
  *       be alive although its member has failed.
+ *   <li>If some nodes cannot reach the pods of a live node, its canary is listed instead of its
+ *       ports. Each node then finds out for itself whether to avoid these pods.
  *   <li>If the network plugin follows {@code spec.podCIDRs}, the ranges are listed in advance, and
  *       a failure needs neither the operator nor the API server.
  *   <li>Otherwise the addresses of a node's pods are listed only while the node is silent.
  *   <li>A kubelet can claim any addresses, so those outside {@code podNetworks} are left out.
- *   <li>If several policies watch a node, a policy in mode Enforce wins.
+ *   <li>If several policies watch a node, a policy in mode Enforce wins, and then one that lists
+ *       the canary.
  * </ul>
  */
 final class WatchedNodes {
@@ -92,19 +97,25 @@ final class WatchedNodes {
     var watched = new HashMap<String, WatchedNode>();
     all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
     for (var node : policy.getSpec().suspend() ? List.<NodeHealth>of() : nodes) {
-      var probes = probes(node.node(), policy.getSpec().evidence(), gossipPort);
+      var canary = node.silentCanary().map(Address::parse);
+      var probes =
+          canary
+              .map(List::of)
+              .orElseGet(() -> probes(node.node(), policy.getSpec().evidence(), gossipPort));
       if (probes.isEmpty() || isSpared(node, now)) {
         continue;
       }
       List<Cidr> pods = List.of();
       if (podsOn == null) {
         pods = podCidrs(node.node());
-      } else if (node.finding().isSilent() && !node.isAwayFor(SUPPLY_ADDRESSES_FOR, now)) {
+      } else if (canary.isPresent()
+          || (node.finding().isSilent() && !node.isAwayFor(SUPPLY_ADDRESSES_FOR, now))) {
         pods = podsOn.apply(node.name()).stream().flatMap(WatchedNodes::addressesOf).toList();
       }
       watched.put(
           node.name(),
-          new WatchedNode(node.name(), probes, pods, isEnforced).withOnlyPods(isInPodNetwork));
+          new WatchedNode(node.name(), probes, pods, isEnforced, canary.isPresent())
+              .withOnlyPods(isInPodNetwork));
     }
     return watched;
   }
@@ -122,12 +133,16 @@ final class WatchedNodes {
             Collectors.toMap(
                 WatchedNode::name,
                 node -> node,
-                (first, second) -> first.isEnforced() || second.isSpared() ? first : second));
+                BinaryOperator.maxBy(
+                    Comparator.comparing(WatchedNode::isEnforced)
+                        .thenComparing(WatchedNode::isDegraded)
+                        .thenComparing(node -> !node.isSpared()))));
   }
 
   private static boolean isSpared(NodeHealth node, Instant now) {
-    return node.diagnosis() == Diagnosis.AGENT_DOWN
-        || node.diagnosis() == Diagnosis.PARTITIONED
+    boolean isAlive =
+        node.diagnosis() == Diagnosis.AGENT_DOWN || node.diagnosis() == Diagnosis.PARTITIONED;
+    return (isAlive && node.silentCanary().isEmpty())
         || NodeExemption.isPaused(node.node())
         || NodeExemption.of(node.node(), Duration.between(node.awaySince().orElse(now), now))
             .isPresent();

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param hasProbed whether the first probe of the machines has ended. Before that, a silent port is
  *     no evidence
  * @param hasLeavingNodes whether any machine is probed because its member has just left
+ * @param podNetwork the result of the probes of canaries
  */
 public record Findings(
     Instant observedAt,
@@ -34,7 +35,8 @@ public record Findings(
     int agents,
     Optional<String> insufficientData,
     boolean hasProbed,
-    boolean hasLeavingNodes) {
+    boolean hasLeavingNodes,
+    PodNetworkMonitor.Result podNetwork) {
 
   public Instant confirmedAt(NodeHealth node) {
     return confirmedAt.getOrDefault(node.name(), observedAt);

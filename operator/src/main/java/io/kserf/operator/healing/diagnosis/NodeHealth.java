@@ -6,6 +6,8 @@ import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,8 @@ import java.util.Optional;
  * @param upSince since when the member, the agent or the kubelet has been alive; empty if none is
  * @param isProbed whether a recent probe of the machine counts
  * @param isFlapping whether the machine has failed more than once recently
+ * @param grayFailure the fault of a node that is alive, or of a path to it
+ * @param degradationChangedAt when the node last became degraded or stopped being degraded
  */
 @RecordBuilder
 public record NodeHealth(
@@ -30,7 +34,12 @@ public record NodeHealth(
     Optional<Instant> awaySince,
     Optional<Instant> upSince,
     boolean isProbed,
-    boolean isFlapping) {
+    boolean isFlapping,
+    Optional<GrayFailure> grayFailure,
+    Instant degradationChangedAt) {
+  /** The type of the node condition that exists while a node is degraded. */
+  public static final String DEGRADED_CONDITION = "SerfDegraded";
+
   public String name() {
     return node.getMetadata().getName();
   }
@@ -61,14 +70,15 @@ public record NodeHealth(
    * new operator cannot tell that from a hung machine at first, so it relies on Kubernetes.
    */
   public boolean isUnhealthy() {
-    return switch (diagnosis()) {
-      case HEALTHY, AGENT_DOWN ->
-          member.isLost()
-              ? !ClusterNode.isReady(node)
-              : member == NodeSnapshot.MemberState.ABSENT && ClusterNode.isUnheardOf(node);
-      case INSUFFICIENT_DATA -> member.isLost();
-      case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, NODE_DOWN -> true;
-    };
+    return degradation().isPresent()
+        || switch (diagnosis()) {
+          case HEALTHY, AGENT_DOWN ->
+              member.isLost()
+                  ? !ClusterNode.isReady(node)
+                  : member == NodeSnapshot.MemberState.ABSENT && ClusterNode.isUnheardOf(node);
+          case INSUFFICIENT_DATA -> member.isLost();
+          case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, DEGRADED, NODE_DOWN -> true;
+        };
   }
 
   /** Whether the node has shown no sign of life for at least this long. */
@@ -79,5 +89,43 @@ public record NodeHealth(
   /** Whether the node has been back for at least this long. */
   public boolean isUpFor(Duration duration, Instant now) {
     return upSince.filter(since -> !now.isBefore(since.plus(duration))).isPresent();
+  }
+
+  /** The gray failure, if it is the node's own. */
+  public Optional<GrayFailure> degradation() {
+    return grayFailure.filter(GrayFailure::degradesNode);
+  }
+
+  /** See {@link GrayFailure#silentCanary}. */
+  public Optional<String> silentCanary() {
+    return grayFailure.flatMap(GrayFailure::silentCanary);
+  }
+
+  /** Whether this or an earlier operator has set the condition. */
+  boolean isReportedDegraded() {
+    return node.getStatus().getConditions().stream()
+        .anyMatch(it -> DEGRADED_CONDITION.equals(it.getType()));
+  }
+
+  /**
+   * Returns this node as a healing with the given diagnosis sees it. For {@code DEGRADED}, the node
+   * is away while it is degraded, and up only when that has ended. For all other purposes, a
+   * degraded node is up.
+   */
+  public NodeHealth forHealingOf(Diagnosis trigger) {
+    if (trigger != Diagnosis.DEGRADED) {
+      return this;
+    }
+    var view = NodeHealthBuilder.builder(this);
+    degradation()
+        .ifPresentOrElse(
+            it ->
+                view.finding(NodeHealthEvaluator.Finding.of(trigger, it.message()))
+                    .awaySince(Optional.of(degradationChangedAt))
+                    .upSince(Optional.empty()),
+            () ->
+                view.upSince(
+                    upSince.map(since -> Collections.max(List.of(since, degradationChangedAt)))));
+    return view.build();
   }
 }

@@ -305,6 +305,18 @@ public final class NodeHealthEvaluator {
         && node.lease().filter(lease -> !isLate(lease, now)).isPresent();
   }
 
+  /**
+   * Whether the agent works, but the kubelet does not. After an outage, the kubelet needs longer to
+   * come back than the agent.
+   */
+  boolean isKubeletHung(NodeSnapshot node) {
+    return node.member() == MemberState.ALIVE
+        && node.agentAnswers()
+        && !node.isReady()
+        && now.isAfter(node.memberSince().plus(NodeMonitor.RECONNECT_TIME))
+        && hasMissed(node, RENEWALS_WITHOUT_AGENT);
+  }
+
   /** Whether one renewal is missing. */
   static boolean isLate(NodeSnapshot.Lease lease, Instant now) {
     return now.isAfter(dueAt(lease, 1));

@@ -38,6 +38,8 @@ final class NodeHistory {
   Optional<Instant> awaySince = Optional.empty();
 
   private Optional<Instant> upSince = Optional.empty();
+  private boolean isDegraded;
+  private Instant degradationChangedAt = Instant.EPOCH;
 
   NodeHistory(String uid, Instant now, boolean isNewNode) {
     this.uid = uid;
@@ -67,6 +69,7 @@ final class NodeHistory {
   /** Records that all evidence was current at this time. */
   void confirm(Instant at) {
     if (at.isAfter(confirmedAt.plus(MAX_GAP))) {
+      isDegraded = false;
       awaySince = Optional.empty();
     }
     confirmedAt = at.isAfter(confirmedAt) ? at : confirmedAt;
@@ -77,12 +80,14 @@ final class NodeHistory {
    * the node has been away.
    *
    * @param address the member's address; empty if no agent lists a member of this Node
+   * @param suspected counts only while the node is known to be alive
    */
   NodeHealth record(
       Node node,
       String address,
       NodeSnapshot snapshot,
       Finding finding,
+      Optional<GrayFailure> suspected,
       NodeHealthEvaluator evaluator,
       Instant now) {
     var diagnosis = finding.diagnosis();
@@ -100,9 +105,10 @@ final class NodeHistory {
     }
     boolean isUp =
         diagnosis != Diagnosis.INSUFFICIENT_DATA
-            && (member == MemberState.ALIVE
+            && ((member == MemberState.ALIVE && diagnosis != Diagnosis.NODE_DOWN)
                 || evaluator.isKubeletAlive(snapshot)
-                || (member != MemberState.UNREACHABLE && snapshot.agentAnswers()));
+                || ((member == MemberState.FAILED || member == MemberState.ABSENT)
+                    && snapshot.agentAnswers()));
     upSince = isUp ? upSince.or(() -> Optional.of(now)) : Optional.empty();
     // An agent that was frozen can revive a dead member for some seconds with its old member list,
     // and a slow link can deliver a renewal after the machine has failed.
@@ -119,6 +125,11 @@ final class NodeHistory {
     if (member == MemberState.FAILED && !confirmedAt.isBefore(memberSince)) {
       flapping.onMemberFailed(snapshot, finding, evaluator, now);
     }
+    var grayFailure = suspected.filter(_ -> isUp && !isAway);
+    if (isDegraded != grayFailure.filter(GrayFailure::degradesNode).isPresent()) {
+      isDegraded = !isDegraded;
+      degradationChangedAt = now;
+    }
     return new NodeHealth(
         node,
         address.isEmpty() ? firstAddressOf(node) : address,
@@ -131,7 +142,9 @@ final class NodeHistory {
         awaySince,
         upSince,
         snapshot.port().isPresent(),
-        flapping.isFlapping(now));
+        flapping.isFlapping(now),
+        grayFailure,
+        degradationChangedAt);
   }
 
   /**

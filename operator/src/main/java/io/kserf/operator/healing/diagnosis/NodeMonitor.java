@@ -3,6 +3,7 @@ package io.kserf.operator.healing.diagnosis;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.GrayFailures;
 import io.kserf.api.v1alpha1.healing.HealingEvidence;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.agents.AgentReports;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,9 +43,9 @@ import java.util.stream.Stream;
  * member counts only if it has one of the Node's addresses and was not already lost when the Node
  * was created. A probe counts only if no newer Node has taken the address.
  *
- * <p>A node is settled while its member is alive, its agent answers and it does not flap. Time
- * alone cannot change its diagnosis, so it is examined again only when its Node or a report
- * changes.
+ * <p>A node is settled while its member is alive, its agent answers and it neither flaps nor has a
+ * gray failure. Time alone cannot change its diagnosis, so it is examined again only when its Node
+ * or a report changes.
  */
 public final class NodeMonitor {
   /** Evidence expires after this time, because the node may be back by then. */
@@ -53,7 +55,7 @@ public final class NodeMonitor {
   private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
 
   /** When a link is back, the kubelet and the agent reconnect within this time. */
-  private static final Duration RECONNECT_TIME = Duration.ofSeconds(30);
+  static final Duration RECONNECT_TIME = Duration.ofSeconds(30);
 
   /** Gossip reports a silent machine within this time. */
   private static final Duration GOSSIP_DELAY = Duration.ofSeconds(10);
@@ -72,6 +74,8 @@ public final class NodeMonitor {
   private final Effects effects;
   private final LeaseReads leases;
   private final PortProbes portProbes;
+  private final PodNetworkMonitor podNetwork;
+  private final BooleanSupplier leads;
   private final InstantSource clock;
   private final Instant startedAt;
   private final Map<String, NodeHistory> histories = new HashMap<>();
@@ -87,8 +91,7 @@ public final class NodeMonitor {
    * The agents of the policy's cluster, and the kubelets' Leases. No method blocks. Each callback
    * is called later, exactly once, on the thread of the monitor.
    */
-  public interface Effects {
-    AgentReports reports();
+  public interface Effects extends PodNetworkMonitor.Effects {
 
     /** Checks now whether the agents of these nodes still answer. */
     void verifyAlive(Collection<String> nodes);
@@ -147,7 +150,10 @@ public final class NodeMonitor {
   /**
    * @param clock must not jump
    */
-  public NodeMonitor(Effects effects, NodeLeaseTracker tracker, InstantSource clock) {
+  public NodeMonitor(
+      Effects effects, NodeLeaseTracker tracker, BooleanSupplier leads, InstantSource clock) {
+    this.leads = leads;
+    podNetwork = new PodNetworkMonitor(effects, clock);
     this.effects = effects;
     this.clock = clock;
     leases = new LeaseReads(effects, tracker, clock);
@@ -174,7 +180,12 @@ public final class NodeMonitor {
     var reports = effects.reports();
     var inputs =
         new Inputs(now, policy.nodeSelector(), all, reports, AgentSample.reachesMajority(reports));
+    var network =
+        policy.grayFailures().enabled()
+            ? podNetwork.observe(diagnoses, leads.getAsBoolean())
+            : PodNetworkMonitor.Result.NONE;
     var names = namesToExamine(inputs, tracked);
+    names.addAll(network.failures().keySet());
     var observers = new Observers(reports.views(), all);
     var observed = new ArrayList<Observed>();
     for (var name : names) {
@@ -191,7 +202,7 @@ public final class NodeMonitor {
       }
     }
     portProbes.request(nodesToProbe(observed, all.values(), policy.evidence(), mayGetStep));
-    requestEvidence(observed, inputs);
+    requestEvidence(observed, policy, inputs);
     reconnectWithoutMember(observed, mayGetStep, now);
     var insufficientData =
         Optional.of(reports)
@@ -208,12 +219,14 @@ public final class NodeMonitor {
     unsettled.clear();
     for (var node : observed) {
       var snapshot = snapshotOf(node, reports.answers(node.name()), isAnyLost, now);
-      var health = diagnose(node, snapshot, policy.evidence(), insufficientData, now);
+      var health = diagnose(node, snapshot, policy, network, insufficientData, now);
       examined.put(node.name(), health);
       confirmedAt.put(node.name(), node.history.confirmedAt);
       if (!health.finding().equals(Finding.MEMBER_ALIVE)
           || !snapshot.agentAnswers()
-          || health.isFlapping()) {
+          || health.isFlapping()
+          || health.grayFailure().isPresent()
+          || ClusterNode.isUnheardOf(node.node)) {
         unsettled.add(node.name());
       }
     }
@@ -228,7 +241,8 @@ public final class NodeMonitor {
         reports.size(),
         insufficientData,
         hasProbed,
-        observed.stream().anyMatch(node -> node.hasJustLeft(now)));
+        observed.stream().anyMatch(node -> node.hasJustLeft(now)),
+        network);
   }
 
   private SortedSet<String> namesToExamine(Inputs inputs, Set<String> tracked) {
@@ -246,18 +260,34 @@ public final class NodeMonitor {
   private NodeHealth diagnose(
       Observed node,
       NodeSnapshot snapshot,
-      HealingEvidence required,
+      SerfHealingPolicySpec policy,
+      PodNetworkMonitor.Result network,
       Optional<String> insufficientData,
       Instant now) {
-    var evaluator = new NodeHealthEvaluator(required, now, leases.requestedAt(node.name()));
+    var evaluator =
+        new NodeHealthEvaluator(policy.evidence(), now, leases.requestedAt(node.name()));
     var finding =
         insufficientData
             .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
             .orElseGet(() -> evaluator.diagnose(snapshot));
+    var grayFailure = Optional.ofNullable(network.failures().get(node.name()));
+    if (policy.grayFailures().enabled()
+        && insufficientData.isEmpty()
+        && evaluator.isKubeletHung(snapshot)) {
+      var message =
+          "the agent of %s answers, but its kubelet has stopped reporting to the API server"
+              .formatted(node.name());
+      if (policy.grayFailures().hungKubelet() == GrayFailures.HungKubelet.NODE_DOWN) {
+        finding = new Finding(Diagnosis.NODE_DOWN, message, false, true);
+      } else {
+        grayFailure = Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message));
+      }
+    }
     // If the Lease cannot be read, the operator may be the one that is cut off. Its requests would
     // then arrive just when the partition heals.
     finding = isRecent(node.history.confirmedAt, now) ? finding : finding.outdated();
-    return node.history.record(node.node, node.address, snapshot, finding, evaluator, now);
+    return node.history.record(
+        node.node, node.address, snapshot, finding, grayFailure, evaluator, now);
   }
 
   /** Whether evidence of this time has not expired. */
@@ -265,7 +295,8 @@ public final class NodeMonitor {
     return now.isBefore(collectedAt.plus(EVIDENCE_LIFETIME));
   }
 
-  private void requestEvidence(List<Observed> observed, Inputs inputs) {
+  private void requestEvidence(
+      List<Observed> observed, SerfHealingPolicySpec policy, Inputs inputs) {
     // If a member fails together with the members that watch it, gossip reports it later than the
     // others. So after each new loss all agents are checked, to detect a storm before any step.
     boolean checksAll =
@@ -284,6 +315,7 @@ public final class NodeMonitor {
     Predicate<Observed> isSuspect =
         node ->
             node.history.member == MemberState.FAILED
+                || (policy.grayFailures().enabled() && ClusterNode.isUnheardOf(node.node))
                 || (node.history.member == MemberState.ABSENT
                     && leaseOf(node)
                         .filter(it -> NodeHealthEvaluator.isLate(it, inputs.now()))

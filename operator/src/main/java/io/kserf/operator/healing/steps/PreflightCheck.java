@@ -34,14 +34,16 @@ public final class PreflightCheck {
   /** One line for each step, fence method or hook that would fail. Blocks. */
   public static List<String> problems(SerfHealingPolicy policy, KubernetesClient client) {
     var problems = new ArrayList<String>();
-    var steps = policy.getSpec().steps();
+    var steps = policy.getSpec().allSteps();
+    int ordinary = policy.getSpec().steps().size();
     for (int i = 0; i < steps.size(); i++) {
       var request = HookRequest.ofPreflight(policy, steps.get(i), "node", "", Instant.EPOCH);
       for (var action : actionsOf(steps.get(i))) {
         try {
           check(action, request, client);
         } catch (StepException e) {
-          problems.add("step %d: %s".formatted(i + 1, e.getMessage()));
+          var name = i < ordinary ? "step " + (i + 1) : "grayFailures step " + (i + 1 - ordinary);
+          problems.add(name + ": " + e.getMessage());
         }
       }
     }

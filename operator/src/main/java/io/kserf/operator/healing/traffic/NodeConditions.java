@@ -86,7 +86,7 @@ public final class NodeConditions {
     }
 
     public boolean isOn(Node node) {
-      return condition(node)
+      return condition(node, TYPE)
           .map(present -> status.equals(present.getStatus()) && reason.equals(present.getReason()))
           .orElse(this == NONE);
     }
@@ -213,9 +213,9 @@ public final class NodeConditions {
     return problems;
   }
 
-  static Optional<NodeCondition> condition(Node node) {
+  static Optional<NodeCondition> condition(Node node, String type) {
     return node.getStatus().getConditions().stream()
-        .filter(condition -> TYPE.equals(condition.getType()))
+        .filter(condition -> type.equals(condition.getType()))
         .findFirst();
   }
 }

@@ -47,12 +47,15 @@ public final class PermissionCheck {
     if (policy.traffic().resetConnections().enabled()) {
       rules.addAll(RbacRules.connectionResets());
     }
+    if (policy.grayFailures().enabled()) {
+      rules.addAll(RbacRules.grayFailures());
+    }
     if (policy.mode() == SerfHealingPolicySpec.Mode.ENFORCE) {
       rules.addAll(RbacRules.healing());
       if (policy.traffic().markPodsNotReady().enabled()) {
         rules.addAll(RbacRules.podReadiness());
       }
-      policy.steps().forEach(step -> rules.addAll(RbacRules.healing(step.action())));
+      policy.allSteps().forEach(step -> rules.addAll(RbacRules.healing(step.action())));
     }
     var missing = new ArrayList<>(findMissing(List.copyOf(rules), null));
     missing.addAll(findMissing(RbacRules.kubeletLeases(), ResourceNames.NODE_LEASES));

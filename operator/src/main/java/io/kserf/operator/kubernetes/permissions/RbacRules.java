@@ -349,6 +349,23 @@ final class RbacRules {
             "add-capabilities"));
   }
 
+  /** The permissions for {@code grayFailures}, in either mode. */
+  static List<RbacRule> grayFailures() {
+    return List.of(
+        RbacRule.to(
+            "grayFailures: find the addresses of a suspect node's pods.",
+            "",
+            List.of("pods"),
+            "list"),
+        RbacRule.to(
+            "grayFailures: set the condition SerfDegraded.", "", List.of("nodes/status"), "patch"),
+        RbacRule.to(
+            "grayFailures: delete the canaries when they are turned off.",
+            "apps",
+            List.of("daemonsets"),
+            "delete"));
+  }
+
   static List<RbacRule> healingByJobs() {
     return List.of(
         RbacRule.to(

@@ -19,6 +19,7 @@ const BLOCKERS = {
   ZoneLimit: 'too many nodes in the zone are unhealthy',
   ControlPlane: 'another control plane node is being healed',
   StartRate: 'too many healings started within a minute',
+  DegradedLimit: 'too many degraded nodes were healed',
   Cooldown: 'the node was healed or blocked recently',
   Observing: 'the policy is now in Observe mode',
 };
@@ -30,6 +31,7 @@ const DIAGNOSES = {
   Rebooting: 'the node may be rebooting',
   AgentDown: 'only the agent has failed',
   Partitioned: 'some agents still reach the node',
+  Degraded: 'no step for a degraded node is due',
   NodeDown: 'the policy has no steps',
   InsufficientData: 'the operator has too little data',
 };
@@ -118,6 +120,7 @@ function nodeIncident({member, zone, healing, pending, markedIn, action}) {
   const since = statusSince(member);
   // The page's agent may lag behind the operator, or may run on the failed node itself.
   const isStale = status === 'alive' && !healing && Boolean(pending);
+  const isDegraded = [healing?.status?.diagnosis, pending?.diagnosis].includes('Degraded');
   const outage = healing ? changesSinceFailure(healing) : lastOutage(name);
   // The events may not reach back to the member's last change.
   const changes = (outage.at(-1)?.status === status ? outage : [{status, time: since}].filter(() => status in CHANGES && status !== 'alive'))
@@ -134,8 +137,8 @@ function nodeIncident({member, zone, healing, pending, markedIn, action}) {
     place: zone?.title,
     size: 1,
     status,
-    state: isStale ? 'suspected by the operator' : STATES[status] ?? 'not a member',
-    since: isStale ? undefined : since ?? (status === 'failed' ? parseTime(healing?.spec.failureTime) : undefined),
+    state: isDegraded ? 'degraded' : isStale ? 'suspected by the operator' : STATES[status] ?? 'not a member',
+    since: isStale || isDegraded ? undefined : since ?? (status === 'failed' ? parseTime(healing?.spec.failureTime) : undefined),
     isHealing: Boolean(healing),
     ...(healing ? progressOf(healing) : {action}),
     entries,
@@ -178,7 +181,8 @@ function diagnosisEntries(pending) {
 
 function healingEntries(healing, changes) {
   const {lastHeartbeatTime, failureTime, startTime, evidence} = healing.spec;
-  const isShown = changes.some(({time}) => Math.abs(time - parseTime(failureTime)) < SAME_MOMENT);
+  const isDegraded = healing.spec.diagnosis === 'Degraded';
+  const isShown = isDegraded || changes.some(({time}) => Math.abs(time - parseTime(failureTime)) < SAME_MOMENT);
   // These reasons have a message that says more than the steps do.
   const ready = conditionOf(healing, 'Ready');
   const isWaiting = ready?.status === 'False' && !['Running', 'Undoing'].includes(ready.reason);
@@ -189,7 +193,7 @@ function healingEntries(healing, changes) {
   return [
     ...(lastHeartbeatTime ? [{time: parseTime(lastHeartbeatTime), status: 'alive', text: 'last heartbeat of its kubelet'}] : []),
     ...(isShown ? [] : [{time: parseTime(failureTime), status: 'failed', text: 'no sign of life'}]),
-    {time: parseTime(startTime), status: 'failed', text: 'confirmed down', detail: evidence},
+    {time: parseTime(startTime), status: 'failed', text: isDegraded ? 'confirmed degraded' : 'confirmed down', detail: evidence},
     ...(waits ? [{status: 'warning', text: ready.message}] : []),
     ...steps,
   ];
@@ -210,7 +214,7 @@ function progressOf(healing) {
   if (reason === 'Recovering') {
     return {action: [texts.join(', '), 'the steps are undone once the node is stable'].filter(Boolean).join('; ')};
   }
-  const blocker = BLOCKERS[status.blockedBy] ?? (status.diagnosis === 'NodeDown' ? undefined : DIAGNOSES[status.diagnosis]);
+  const blocker = BLOCKERS[status.blockedBy] ?? (['NodeDown', 'Degraded'].includes(status.diagnosis) ? undefined : DIAGNOSES[status.diagnosis]);
   return blocker
     ? {action: [...texts, `waiting: ${blocker}`].join(', ')}
     : {action: texts.join(', ') || 'healing has started', next: steps.find(({state}) => state === 'Pending')};

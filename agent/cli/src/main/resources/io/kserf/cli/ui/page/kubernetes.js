@@ -86,6 +86,7 @@ const PROBLEMS = {
   ReportingReady: {False: 'cannot mark some nodes or pods'},
   FencingReady: {False: 'cannot fence every node'},
   ConnectionResetReady: {False: 'cannot reset connections on every node'},
+  GrayFailure: {True: 'has found a gray failure'},
 };
 
 /** The problems of a SerfCluster or SerfHealingPolicy as a sentence and its `detail`. Conditions with the same message count once. */
@@ -95,7 +96,7 @@ export function problemsOf({kind, metadata, status}) {
     const problem = PROBLEMS[type]?.[value];
     if (problem && !problems.has(message)) {
       const subject = kind === 'SerfCluster' ? 'The cluster' : `Policy ${metadata.name}`;
-      problems.set(message, {text: `${subject} ${problem}: ${words(reason)}`, detail: message});
+      problems.set(message, {text: `${subject} ${problem}: ${type === 'GrayFailure' ? message : words(reason)}`, detail: message});
     }
   }
   return [...problems.values()];

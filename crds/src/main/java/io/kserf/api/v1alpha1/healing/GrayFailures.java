@@ -1,0 +1,54 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import java.util.List;
+import java.util.Objects;
+
+/** The detection and healing of nodes that work only in part. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(value = StepRules.HAS_DELAY, message = StepRules.HAS_DELAY_MESSAGE)
+@ValidationRule(
+    value = StepRules.KEEPS_PODS_AWAY_FIRST,
+    message = StepRules.KEEPS_PODS_AWAY_FIRST_MESSAGE)
+@ValidationRule(
+    value = "!self.steps.exists(step, has(step.fence) || has(step.deleteMachine))",
+    message =
+        "a degraded node still runs its pods, so grayFailures.steps cannot have fence or deleteMachine")
+public record GrayFailures(
+    @JsonPropertyDescription(
+            "Whether gray failures are detected. The operator runs an idle canary pod on each node, which agents probe, and sets the node condition SerfDegraded in either mode. Default: false.")
+        @Default("false")
+        boolean enabled,
+    @JsonPropertyDescription(
+            "The diagnosis of a node whose agent works while Kubernetes no longer hears from its kubelet. With NodeDown, the node gets spec.steps, including a fence. A kubelet that cannot reach the API server looks the same. Default: Degraded.")
+        @Default("Degraded")
+        HungKubelet hungKubelet,
+    @JsonPropertyDescription(
+            "The steps for a degraded node, with the same fields as spec.steps. Their delays count from the diagnosis. One degraded node is healed at a time, and at most three per hour.")
+        @Default("[]")
+        @Size(max = 8)
+        List<HealingStep> steps) {
+  public static final GrayFailures DEFAULT =
+      new GrayFailures(false, HungKubelet.DEGRADED, List.of());
+
+  public GrayFailures {
+    hungKubelet = Objects.requireNonNullElse(hungKubelet, HungKubelet.DEGRADED);
+    steps = ImmutableCopies.of(steps);
+  }
+
+  /** The diagnoses that a hung kubelet can have. */
+  public enum HungKubelet {
+    @JsonProperty("Degraded")
+    DEGRADED,
+    @JsonProperty("NodeDown")
+    NODE_DOWN
+  }
+}

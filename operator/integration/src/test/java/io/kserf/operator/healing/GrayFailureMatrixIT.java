@@ -1,0 +1,158 @@
+package io.kserf.operator.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.operator.healing.diagnosis.GrayFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Gray failures in virtual time, with the real Serf engine and a policy that also fences, judged by
+ * the {@link HealingOracle}. {@code -Dhealing.gray-seeds} sets the number of runs of each case.
+ */
+@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+class GrayFailureMatrixIT {
+  private static final int SEEDS = Integer.getInteger("healing.gray-seeds", 1);
+  private static final Duration FAULT_TIME = Duration.ofMinutes(2);
+  private static final String POLICY =
+      """
+      evidence: {rebootTimeout: 90s}
+      steps: [{taint: {}}, {after: 30s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}, timeout: 1m}]
+      grayFailures: {enabled: true, steps: [{taint: {key: degraded}}, {after: 40s, evict: {}}]}
+      """;
+
+  enum GrayFault {
+    NO_FORWARDING,
+    NO_NEW_CONNECTIONS,
+    ONLY_API_SERVER,
+    PACKET_LOSS,
+    HUNG_KUBELET,
+    BROKEN_PAIR,
+    ALL_NODES
+  }
+
+  private SimulatedCluster cluster;
+  private HealingOracle oracle;
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_FORWARDING, 10, PODS_UNREACHABLE",
+    "NO_NEW_CONNECTIONS, 10, HOST_UNREACHABLE",
+    "ONLY_API_SERVER, 20, HOST_UNREACHABLE",
+    "PACKET_LOSS, 60, PACKET_LOSS",
+    "HUNG_KUBELET, 60, KUBELET_HUNG",
+    "BROKEN_PAIR, 16, BROKEN_PATH",
+    "ALL_NODES, 10,"
+  })
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aFaultIsNamedInTimeAndOnlyADegradedNodeIsEvicted(
+      GrayFault fault, int seconds, GrayFailure.@Nullable Kind kind) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      start(seed);
+      var machines =
+          new FaultInjector(cluster, seed)
+              .some(10).stream()
+                  .filter(it -> it.operatorHost.isEmpty() && !it.isControlPlane)
+                  .toList();
+      var machine = machines.getFirst();
+      boolean isOwnFault = fault != GrayFault.BROKEN_PAIR && fault != GrayFault.ALL_NODES;
+      machine.degradedSince = Optional.of(cluster.now()).filter(_ -> isOwnFault);
+      inject(fault, machine, machines.getLast());
+      cluster.in(FAULT_TIME, () -> repair(machine));
+
+      cluster.network.time().run(Duration.ofSeconds(seconds));
+      var findings =
+          oracle
+              .leaseHolder
+              .orElseThrow()
+              .lastPass
+              .reports()
+              .values()
+              .iterator()
+              .next()
+              .result()
+              .orElseThrow()
+              .findings();
+      assertThat(
+              findings.of(Stream.of(machine.name)).getFirst().grayFailure().map(GrayFailure::kind))
+          .as("seed %d", seed)
+          .isEqualTo(Optional.ofNullable(kind));
+      assertThat(findings.podNetwork().widespread().isPresent()).isEqualTo(kind == null);
+
+      assertThat(finish()).as("seed %d", seed).isEmpty();
+      assertThat(oracle.actions.degradedSteps.contains(machine.name + " gets step evict"))
+          .as("seed %d", seed)
+          .isEqualTo(isOwnFault);
+      assertThat(machine.boots).as("seed %d: the machine is not fenced", seed).isOne();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "OVERLOAD",
+        "SLOW_LINK",
+        "SHORT_OUTAGES",
+        "PARTITION",
+        "AGENT_UPDATE",
+        "API_SERVER_DOWN",
+        "FLAPPING",
+        "REBOOT"
+      })
+  @Execution(ExecutionMode.SAME_THREAD)
+  void otherFaultsAreNotMistakenForGrayFailures(Fault fault) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      start(seed);
+      fault.inject(cluster, new SplittableRandom(seed).nextLong());
+      assertThat(finish()).as("seed %d", seed).isEmpty();
+    }
+  }
+
+  private void start(int seed) {
+    cluster = new SimulatedCluster(seed, SimulatedCluster.Shape.USUAL);
+    oracle = HealingScenario.install(cluster, List.of(Healings.policy(POLICY)));
+    cluster.network.time().run(HealingScenario.WARM_UP);
+  }
+
+  private void inject(GrayFault fault, SimulatedMachine machine, SimulatedMachine peer) {
+    switch (fault) {
+      case NO_FORWARDING -> cluster.podNetwork.notForwarding.add(machine);
+      case NO_NEW_CONNECTIONS -> cluster.podNetwork.withoutNewConnections.add(machine);
+      case ONLY_API_SERVER ->
+          cluster.machines.values().stream()
+              .filter(it -> it != machine)
+              .forEach(it -> sever(it, machine));
+      case PACKET_LOSS -> machine.allHosts().forEach(it -> cluster.network.setLoss(it, 0.4));
+      case HUNG_KUBELET -> machine.isKubeletHung = true;
+      case BROKEN_PAIR -> sever(peer, machine);
+      case ALL_NODES -> cluster.podNetwork.notForwarding.addAll(cluster.machines.values());
+    }
+  }
+
+  private void sever(SimulatedMachine from, SimulatedMachine to) {
+    from.allHosts()
+        .forEach(one -> to.allHosts().forEach(other -> cluster.network.sever(one, other)));
+  }
+
+  private void repair(SimulatedMachine machine) {
+    cluster.healNetwork();
+    cluster.podNetwork.notForwarding.clear();
+    cluster.podNetwork.withoutNewConnections.clear();
+    machine.isKubeletHung = false;
+    machine.degradedSince = Optional.empty();
+  }
+
+  private List<HealingOracle.Violation> finish() {
+    return HealingScenario.runToEnd(cluster, oracle).violations();
+  }
+}

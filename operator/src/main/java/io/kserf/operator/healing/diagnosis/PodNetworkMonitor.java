@@ -1,0 +1,334 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.kserf.operator.agents.AgentReports;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.rpc.protocol.RpcAddressProbe;
+import io.kserf.rpc.protocol.RpcRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the nodes and paths that work only in part. Not thread-safe.
+ *
+ * <ul>
+ *   <li>Agents take turns to probe a batch of canaries, so that every canary is probed within
+ *       {@value #ROUNDS_PER_SWEEP} rounds, and every pair eventually. On average, an agent sends at
+ *       most one probe per round, whatever the size of the cluster.
+ *   <li>A miss starts an {@link Investigation} of the canary's node. If the agent misses its whole
+ *       batch, its own node is investigated instead.
+ *   <li>A canary that has never answered is not investigated, because its node may be starting, or
+ *       may be isolated on purpose.
+ *   <li>If more than one canary and more than a tenth of all are silent, the cause is probably a
+ *       NetworkPolicy or the network plugin. Then no node is blamed.
+ * </ul>
+ */
+public final class PodNetworkMonitor {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** A standby only has to learn which canaries answer. */
+  private static final Duration STANDBY_INTERVAL = Duration.ofSeconds(10);
+
+  private static final int ROUNDS_PER_SWEEP = 10;
+  private static final int OBSERVERS = 5;
+  private static final int QUORUM = 3;
+  private static final int MAX_INVESTIGATIONS = 10;
+  private static final Duration POD_READ_INTERVAL = Duration.ofSeconds(5);
+
+  /** An investigation without a result makes room for others after this time. */
+  private static final Duration INCONCLUSIVE_AFTER = Duration.ofSeconds(90);
+
+  /** Nodes recover from a widespread fault one after another, and the last one is not to blame. */
+  private static final Duration WIDESPREAD_COOLDOWN = Duration.ofSeconds(30);
+
+  private final Effects effects;
+  private final InstantSource clock;
+  private final SortedMap<String, Investigation> investigations = new TreeMap<>();
+  private final Set<Canary> answered = new HashSet<>();
+
+  /** The number of sweeps in a row that have missed each canary. */
+  private final Map<Canary, Integer> misses = new HashMap<>();
+
+  /** The unanswered requests of investigations, each as its prober and its suspect. */
+  private final Set<List<Canary>> pending = new HashSet<>();
+
+  private List<Canary> canaries = List.of();
+  private Map<String, NodeHealth> nodes = Map.of();
+  private boolean leads;
+  private long sweepRequests;
+  private Instant lastRound = Instant.MIN;
+  private Instant widespreadUntil = Instant.MIN;
+  private String widespreadMessage = "";
+
+  /**
+   * No method blocks. Each callback is called later, exactly once, on the thread of the monitor.
+   */
+  public interface Effects {
+    AgentReports reports();
+
+    /** Returns the canaries in a stable order. The list may be outdated. */
+    List<Canary> canaries();
+
+    /**
+     * @param then gets an empty value if the agent has not answered within a few seconds
+     */
+    void probeFrom(String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then);
+
+    /**
+     * Reads the addresses of a node's running pods, in the form of {@link Canary#address}.
+     *
+     * @param then gets an empty value if the request has failed
+     */
+    void readPodAddresses(String node, Consumer<Optional<List<String>>> then);
+  }
+
+  /**
+   * @param failures by node. A node that is down has silent pods too, which the caller must rule
+   *     out
+   * @param widespread the description of a fault that affects many nodes
+   * @param answering the number of canaries that have answered at least once
+   * @param nextIn when the next round is due
+   */
+  public record Result(
+      Map<String, GrayFailure> failures,
+      Optional<String> widespread,
+      int answering,
+      Duration nextIn) {
+    static final Result NONE = new Result(Map.of(), Optional.empty(), 0, Duration.ofDays(1));
+  }
+
+  PodNetworkMonitor(Effects effects, InstantSource clock) {
+    this.effects = effects;
+    this.clock = clock;
+  }
+
+  /**
+   * Starts the probes that are due, and concludes from those that have ended.
+   *
+   * @param selected the latest diagnoses of the policy's nodes, by name
+   */
+  Result observe(Map<String, NodeHealth> selected, boolean isLeader) {
+    nodes = selected;
+    leads = isLeader;
+    var now = clock.instant();
+    followCanaries();
+    investigations.values().removeIf(it -> !isInService(it.canary) || it.isCleared(now));
+    var failures = conclude(now);
+    if (isWidespread(failures, now)) {
+      investigations.clear();
+      failures.clear();
+    }
+    var interval = leads ? INTERVAL : STANDBY_INTERVAL;
+    if (!now.isBefore(lastRound.plus(interval))) {
+      lastRound = now;
+      sweep();
+      investigations.values().forEach(this::investigate);
+    }
+    return new Result(
+        failures,
+        Optional.of(widespreadMessage).filter(_ -> now.isBefore(widespreadUntil)),
+        answered.size(),
+        Duration.between(now, lastRound.plus(interval)).plusMillis(1));
+  }
+
+  private void followCanaries() {
+    var latest = effects.canaries();
+    if (!latest.equals(canaries)) {
+      canaries = latest;
+      var current = Set.copyOf(latest);
+      answered.retainAll(current);
+      misses.keySet().retainAll(current);
+      investigations.values().removeIf(it -> !current.contains(it.canary));
+    }
+  }
+
+  private Map<String, GrayFailure> conclude(Instant now) {
+    int quorum = Math.clamp(nodes.size() - 1L, 2, QUORUM);
+    var failures = new TreeMap<String, GrayFailure>();
+    investigations.forEach(
+        (node, it) -> it.conclude(quorum, now).ifPresent(found -> failures.put(node, found)));
+    investigations
+        .values()
+        .removeIf(
+            it ->
+                !failures.containsKey(it.canary.node())
+                    && now.isAfter(it.startedAt.plus(INCONCLUSIVE_AFTER)));
+    return failures;
+  }
+
+  private boolean isWidespread(Map<String, GrayFailure> failures, Instant now) {
+    var silent =
+        misses.entrySet().stream()
+            .filter(it -> it.getValue() >= Investigation.STREAK && isInService(it.getKey()))
+            .map(it -> it.getKey().node());
+    var blamed =
+        failures.entrySet().stream()
+            .filter(it -> it.getValue().degradesNode())
+            .map(Map.Entry::getKey);
+    long affected =
+        Stream.concat(silent, blamed)
+            .distinct()
+            .filter(
+                name -> nodes.get(name) instanceof NodeHealth node && node.upSince().isPresent())
+            .count();
+    int limit = Math.max(1, nodes.size() / 10);
+    if (affected > limit) {
+      widespreadUntil = now.plus(WIDESPREAD_COOLDOWN);
+      widespreadMessage =
+          "the canary pods of more than %d of %d nodes are unreachable, so no node is blamed: check the network plugin, and that NetworkPolicies allow TCP port 9 of these pods"
+              .formatted(limit, nodes.size());
+    }
+    return now.isBefore(widespreadUntil);
+  }
+
+  /** Each batch gets the next prober in each sweep, and so meets all probers in turn. */
+  private void sweep() {
+    int size = canaries.size();
+    int batches = Math.ceilDiv(size, RpcRequest.ProbeAddresses.MAX_ADDRESSES);
+    for (int i = 0; i < Math.ceilDiv(batches, ROUNDS_PER_SWEEP); i++) {
+      int batch = (int) (sweepRequests % batches);
+      long turn = sweepRequests++ / batches + (long) batch * size / batches;
+      var targets =
+          IntStream.iterate(batch, index -> index < size, index -> index + batches)
+              .mapToObj(canaries::get)
+              .filter(this::isInService);
+      probersFrom(turn)
+          .findFirst()
+          .ifPresent(prober -> sweep(prober, targets.filter(it -> !it.equals(prober)).toList()));
+    }
+  }
+
+  private void sweep(Canary prober, List<Canary> targets) {
+    effects.probeFrom(
+        prober.node(),
+        targets.stream().map(Canary::address).toList(),
+        answer -> answer.ifPresent(probe -> onSweep(prober, targets, probe)));
+  }
+
+  private void onSweep(Canary prober, List<Canary> targets, RpcAddressProbe probe) {
+    for (var target : targets) {
+      if (probe.answers(target.address())) {
+        answered.add(target);
+        misses.remove(target);
+      } else {
+        misses.merge(target, 1, Integer::sum);
+      }
+    }
+    var missed = targets.stream().filter(it -> !probe.prompt().contains(it.address())).toList();
+    if (missed.size() > 1 && missed.size() == targets.size()) {
+      suspect(prober, missed.getFirst());
+    } else {
+      missed.forEach(target -> suspect(target, prober));
+    }
+  }
+
+  private void suspect(Canary canary, Canary firstObserver) {
+    boolean hasAnswered =
+        answered.contains(canary)
+            || (nodes.get(canary.node()) instanceof NodeHealth node && node.isReportedDegraded());
+    if (leads
+        && hasAnswered
+        && investigations.size() < MAX_INVESTIGATIONS
+        && !investigations.containsKey(canary.node())
+        && !clock.instant().isBefore(widespreadUntil)) {
+      var investigation = new Investigation(canary, clock.instant());
+      investigation.paths.put(firstObserver, new Investigation.Path());
+      investigations.put(canary.node(), investigation);
+      readPods(investigation);
+    }
+  }
+
+  private void readPods(Investigation investigation) {
+    var now = clock.instant();
+    if (!now.isBefore(investigation.nextPodRead)) {
+      investigation.nextPodRead = now.plus(POD_READ_INTERVAL);
+      effects.readPodAddresses(
+          investigation.canary.node(), pods -> pods.ifPresent(it -> investigation.onPods(it, now)));
+    }
+  }
+
+  private void investigate(Investigation investigation) {
+    readPods(investigation);
+    chooseObservers(investigation);
+    if (!investigation.knowsPods(clock.instant())) {
+      return;
+    }
+    investigation.paths.keySet().forEach(observer -> probe(investigation, observer));
+    if (canProbe(investigation.canary)) {
+      probe(investigation, investigation.canary);
+    } else {
+      investigation.onSuspectSilent();
+    }
+  }
+
+  /** An observer in the suspect's own zone tells a broken node from a broken link between zones. */
+  private void chooseObservers(Investigation investigation) {
+    var suspect = investigation.canary;
+    var paths = investigation.paths;
+    paths.keySet().removeIf(it -> !canProbe(it) || !answered.contains(it));
+    if (paths.size() < OBSERVERS) {
+      var candidates =
+          probersFrom(suspect.node().hashCode())
+              .filter(it -> !it.equals(suspect) && answered.contains(it))
+              .toList();
+      var neighbour = candidates.stream().filter(it -> zoneOf(it).equals(zoneOf(suspect))).limit(1);
+      Stream.concat(neighbour, candidates.stream())
+          .distinct()
+          .filter(it -> !paths.containsKey(it))
+          .limit(OBSERVERS - paths.size())
+          .toList()
+          .forEach(it -> paths.put(it, new Investigation.Path()));
+    }
+  }
+
+  private void probe(Investigation investigation, Canary prober) {
+    var request = List.of(prober, investigation.canary);
+    if (pending.add(request)) {
+      var pods = investigation.pods();
+      var witnesses = investigation.witnessesFor(prober);
+      var addresses =
+          Stream.of(pods, List.of(investigation.canary.host()), witnesses)
+              .flatMap(List::stream)
+              .toList();
+      effects.probeFrom(
+          prober.node(),
+          addresses,
+          answer -> {
+            pending.remove(request);
+            answer.ifPresent(
+                it -> investigation.onProbe(prober, pods, witnesses, it, clock.instant()));
+          });
+    }
+  }
+
+  private Stream<Canary> probersFrom(long position) {
+    return LongStream.range(position, position + canaries.size())
+        .mapToObj(index -> canaries.get(Math.floorMod(index, canaries.size())))
+        .filter(this::canProbe);
+  }
+
+  private boolean canProbe(Canary canary) {
+    return isInService(canary) && effects.reports().answers(canary.node());
+  }
+
+  /** Kubernetes itself keeps traffic away from a node that is not Ready. */
+  private boolean isInService(Canary canary) {
+    return nodes.get(canary.node()) instanceof NodeHealth node && ClusterNode.isReady(node.node());
+  }
+
+  private String zoneOf(Canary canary) {
+    return nodes.get(canary.node()) instanceof NodeHealth node ? node.zone() : "";
+  }
+}

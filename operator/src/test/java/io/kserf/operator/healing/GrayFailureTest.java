@@ -1,0 +1,208 @@
+package io.kserf.operator.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GrayFailureTest {
+  private static final String POLICY =
+      "{steps: [{cordon: {}}], grayFailures: {enabled: true, steps: [{taint: {key: a}}, {after: 60s, evict: {}}]}}";
+  private static final String TAINT = "EXECUTE taint a:NoSchedule n5";
+
+  private CoreWorld world = new CoreWorld(POLICY);
+
+  private void drop(String addresses) {
+    world.podNetwork.drops = (_, address) -> address.matches(addresses);
+  }
+
+  private List<String> sentences() {
+    return world.result().findings().examined().stream()
+        .flatMap(node -> node.grayFailure().stream())
+        .map(GrayFailure::message)
+        .toList();
+  }
+
+  private boolean hasCondition(String node) {
+    return world.node(node).getStatus().getConditions().stream()
+        .anyMatch(it -> it.getType().equals("SerfDegraded"));
+  }
+
+  private void assertNothingIsNamedFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      world.runFor(1);
+      assertThat(sentences()).isEmpty();
+    }
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
+  void aNodeWithUnreachablePodsIsNamedGetsItsOwnStepsAndIsReleased() {
+    drop("n5/(canary|pod)");
+    world.runFor(10);
+    assertThat(sentences()).containsExactly("4 of 4 nodes reach n5, but none reaches its pods");
+    assertThat(hasCondition("n5")).isTrue();
+    assertThat(world.result().budget().unhealthy()).isOne();
+    assertThat(world.attempts).isEmpty();
+
+    world.runFor(50);
+    assertThat(world.attempts).containsExactly(TAINT);
+    world.runFor(10);
+    assertThat(world.attempts).containsExactly(TAINT, "EXECUTE evict n5");
+
+    drop("");
+    world.runFor(55);
+    assertThat(hasCondition("n5")).isFalse();
+    assertThat(world.attempts).hasSize(2);
+    world.runFor(10);
+    assertThat(world.attempts).endsWith("UNDO taint a:NoSchedule n5");
+  }
+
+  @Test
+  void modeObserveSetsTheConditionAndRunsNoStep() {
+    world = new CoreWorld(POLICY.replaceFirst("steps", "mode: Observe, steps"));
+    drop("n5/.*");
+    world.runFor(90);
+    assertThat(sentences())
+        .containsExactly("n5 is running, but none of 4 nodes can connect to it or to its pods");
+    assertThat(hasCondition("n5")).isTrue();
+    assertThat(world.attempts).isEmpty();
+  }
+
+  @Test
+  void aBrokenPathIsNamedAndAvoidedButGetsNoStep() {
+    world.podNetwork.drops = (from, to) -> (from + to).matches("(n1n5|n5n1)/.*");
+    world.runFor(10);
+    assertThat(sentences())
+        .containsExactly(
+            "n5 cannot reach the pods of n1, but other nodes can",
+            "n1 cannot reach the pods of n5, but other nodes can");
+    world.runFor(120);
+    assertThat(world.health("n5").silentCanary()).contains("n5/canary");
+    assertThat(world.healings).isEmpty();
+    assertThat(hasCondition("n5")).isFalse();
+  }
+
+  @Test
+  void oneObserverThatReachesTheNodeProtectsIt() {
+    world.podNetwork.drops = (from, to) -> (from + to).matches("n[123]n5/.*");
+    world.runFor(90);
+    assertThat(sentences())
+        .containsExactly("n1 and n2 and n3 cannot reach the pods of n5, but other nodes can");
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
+  void aBadObserverIsNamedInsteadOfTheNodesThatItMisses() {
+    world.podNetwork.drops = (from, to) -> from.equals("n1") || to.equals("n5/canary");
+    world.runFor(60);
+    assertThat(sentences())
+        .containsExactly("n1 reaches the pods of none of 4 nodes, but they reach its pods");
+    assertThat(world.healings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void heavyLossIsNamedButNotAvoidedAndLightLossIsIgnored(int seed) {
+    var random = new SplittableRandom(seed);
+    world.podNetwork.drops = (_, _) -> random.nextDouble() < 0.02;
+    assertNothingIsNamedFor(300);
+
+    world.podNetwork.drops = (from, to) -> (from + to).contains("n5") && random.nextDouble() < 0.64;
+    world.runFor(60);
+    assertThat(sentences()).containsExactly("4 of 4 nodes lose many of their packets to n5");
+    assertThat(world.health("n5").silentCanary()).isEmpty();
+  }
+
+  @Test
+  void anAnsweringPodOutweighsASilentCanary() {
+    drop("n5/canary");
+    assertNothingIsNamedFor(30);
+  }
+
+  @Test
+  void aDeletedCanaryIsNoFailure() {
+    world.podNetwork.deletedPods.addAll(List.of("n5/canary", "n5/pod"));
+    assertNothingIsNamedFor(30);
+  }
+
+  @Test
+  void aCanaryThatHasNeverAnsweredIsNoFailure() {
+    world = new CoreWorld("{}");
+    drop("n5/(canary|pod)");
+    world.policy.setSpec(Healings.policy(POLICY).getSpec());
+    assertNothingIsNamedFor(30);
+    assertThat(world.result().findings().podNetwork().answering()).isEqualTo(4);
+  }
+
+  @Test
+  void aFaultOfAllNodesIsOneWarningEvenIfItStartsAndEndsWithOneNode() {
+    drop("n5/(canary|pod)");
+    world.runFor(10);
+    drop(".*/(canary|pod)");
+    world.runFor(5);
+    assertNothingIsNamedFor(120);
+    assertThat(world.result().findings().podNetwork().widespread()).isPresent();
+
+    drop("n5/(canary|pod)");
+    assertNothingIsNamedFor(25);
+  }
+
+  @Test
+  void aDegradedNodeThatDiesGetsTheOrdinaryStepsInstead() {
+    drop("n5/.*");
+    world.runFor(25);
+    world.lose("n5");
+    world.runFor(60);
+    assertThat(sentences()).isEmpty();
+    assertThat(world.attempts).containsExactly(TAINT, "EXECUTE cordon n5");
+  }
+
+  @Test
+  void degradedNodesAreHealedOneAtATimeAndThreePerHour() {
+    world = new CoreWorld(POLICY, 30);
+    drop("n[67]/.*");
+    world.runFor(40);
+    assertThat(sentences()).hasSize(2);
+    assertThat(world.healings).hasSize(1);
+
+    for (var node : List.of("n8", "n9", "n10")) {
+      drop(node + "/.*");
+      world.runFor(100);
+    }
+    assertThat(world.healings).hasSize(3);
+    assertThat(world.result().waiting().values())
+        .extracting(it -> it.orElseThrow().rule())
+        .containsExactly(BlockedBy.DEGRADED_LIMIT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Degraded, " + TAINT, "NodeDown, EXECUTE cordon n5"})
+  void aHungKubeletGetsTheStepsThatThePolicyChooses(String choice, String attempt) {
+    world = new CoreWorld(POLICY.replace("true", "true, hungKubelet: " + choice));
+    world.silentKubelets.add("n5");
+    assertNothingIsNamedFor(50);
+    world.setCondition("n5", "Ready", "Unknown", "");
+    world.runFor(20);
+    assertThat(world.attempts).containsExactly(attempt);
+  }
+
+  @Test
+  void among5000NodesABadNodeIsNamedWithin20SecondsAtNoHigherCostPerNode() {
+    world = new CoreWorld(POLICY, 5000);
+    assertThat(world.podNetwork.probesByAgent.values())
+        .hasSizeLessThanOrEqualTo(55)
+        .allMatch(probes -> probes <= 100);
+
+    // Each of these nodes is probed in another round of the sweep.
+    drop("n40[0-4][16]/(canary|pod)");
+    world.runFor(15);
+    assertThat(sentences()).hasSize(10);
+  }
+}

@@ -1,0 +1,231 @@
+package io.kserf.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Measures the sample gray-failures.yaml beside Kubernetes alone. Run it with {@code kserf-bench
+ * faults}.
+ */
+final class GrayFailuresBenchmark {
+  static final Optional<String> SAMPLE = Optional.of("gray-failures.yaml");
+  private static final String FAILING = FaultsBenchmark.NODES.failing();
+  private static final Duration FAULT_TIME = Duration.ofMinutes(2);
+  private static final Duration IDLE_TIME = Duration.ofMinutes(1);
+  private static final Duration CHURN_TIME =
+      Duration.ofMinutes(Integer.getInteger("faults.churn-minutes", 30));
+  private static final String DEFAULT_DENY =
+      "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}";
+
+  private Fleet fleet;
+  private Drill drill;
+
+  /** Most cases are kinds of {@code cluster degrade}. */
+  private enum Case {
+    NO_FORWARDING,
+    CUT_FROM,
+    NO_NEW_CONNECTIONS,
+    ONLY_API_SERVER,
+    PACKET_LOSS,
+    HUNG_KUBELET,
+    ALL_NODES,
+    IDLE,
+    CHURN;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  @Test
+  void grayFailuresAreNamedAndHealthyNodesAreLeftAlone() throws InterruptedException {
+    var cases = FaultsBenchmark.selected(Case.values(), "faults.gray");
+    assumeFalse(cases.isEmpty());
+    try (var started = Fleet.withoutKserf(5)) {
+      fleet = started;
+      FaultsBenchmark.installKserf(fleet);
+      try (var running =
+          new Drill(fleet, FaultsBenchmark.NODES, List.of(Workload.REPLICAS, Workload.SINGLE))) {
+        drill = running;
+        for (var each : cases) {
+          run(each);
+        }
+      }
+    }
+  }
+
+  private void run(Case each) throws InterruptedException {
+    switch (each) {
+      case NO_FORWARDING -> compare(each, "reach node-5, but none reaches its pods");
+      case CUT_FROM -> compare(each, "node-1 cannot reach the pods of node-5");
+      case NO_NEW_CONNECTIONS, ONLY_API_SERVER -> compare(each, "node-5 is running, but none");
+      case PACKET_LOSS -> compare(each, "packets to node-5");
+      case HUNG_KUBELET -> compare(each, "agent of node-5 answers, but its kubelet");
+      case ALL_NODES -> drill.measure(SAMPLE, this::breakAllNodes);
+      case IDLE -> compareIdleAgents();
+      case CHURN -> drill.measure(SAMPLE, this::churn);
+    }
+  }
+
+  private void compare(Case fault, String sentence) throws InterruptedException {
+    for (var sample : List.of(SAMPLE, Optional.<String>empty())) {
+      drill
+          .measure(sample, () -> degrade(fault, sample.map(_ -> sentence)))
+          .forEach(
+              (workload, losses) ->
+                  fleet.times.note(
+                      "%s, %s, %s"
+                          .formatted(
+                              fault, workload.description, sample.orElse("Kubernetes alone")),
+                      "of %d requests, %d failed and %d were slow"
+                          .formatted(losses.requests(), losses.failed(), losses.slow())));
+    }
+  }
+
+  private void degrade(Case fault, Optional<String> sentence) throws InterruptedException {
+    var command = "degrade FAILING " + fault + (fault == Case.CUT_FROM ? " CLIENT" : "");
+    fleet.cluster.command(FaultsBenchmark.NODES.fillIn(command).split(" ", -1));
+    var end = Instant.now().plus(FAULT_TIME);
+    try {
+      sentence.ifPresent(
+          it -> fleet.times.until(fault + ": named", () -> fleet.grayFailure().contains(it)));
+      Thread.sleep(Duration.between(Instant.now(), end));
+    } finally {
+      fleet.cluster.command("degrade", FAILING, "none");
+    }
+  }
+
+  /**
+   * The operator's pods keep their connections to the API server and the agents, or it could not
+   * report.
+   */
+  private void breakAllNodes() throws InterruptedException {
+    var start = Instant.now();
+    degradeAll("no-new-pod-connections");
+    try {
+      fleet.times.until(
+          "all nodes: warned", () -> fleet.grayFailure().startsWith("WidespreadFailure"));
+      Thread.sleep(FAULT_TIME);
+    } finally {
+      degradeAll("none");
+    }
+    assertThat(warningsSince(start)).singleElement().asString().startsWith("WidespreadFailure");
+    assertThat(fleet.api.resources(SerfHealing.class).list().getItems()).isEmpty();
+  }
+
+  private void degradeAll(String kind) {
+    fleet.nodes().forEach(node -> fleet.cluster.command("degrade", node, kind));
+  }
+
+  private List<String> warningsSince(Instant start) {
+    return fleet.api.events().v1().events().inAnyNamespace().list().getItems().stream()
+        .filter(
+            it ->
+                it.getRegarding().getKind().startsWith("SerfHealing")
+                    && it.getType().equals("Warning"))
+        .filter(it -> Instant.parse(it.getEventTime().getTime()).isAfter(start))
+        .map(it -> it.getReason() + ": " + it.getNote())
+        .toList();
+  }
+
+  /** The setting alternates, because the agents' CPU time falls as their code is compiled. */
+  private void compareIdleAgents() throws InterruptedException {
+    drill.measure(
+        SAMPLE,
+        () -> {
+          long with = idleMillis(true);
+          long without = idleMillis(false) + idleMillis(false);
+          with += idleMillis(true);
+          fleet.times.note(
+              "CPU time of idle agents",
+              "%d ms with grayFailures, %d ms without: %.2f"
+                  .formatted(with, without, with / (double) without));
+        });
+  }
+
+  private long idleMillis(boolean isEnabled) throws InterruptedException {
+    fleet.patch(
+        "serfhealingpolicy/gray-failures",
+        "spec: {grayFailures: {enabled: %b}}".formatted(isEnabled));
+    await()
+        .atMost(FAULT_TIME)
+        .until(
+            () ->
+                fleet.pods("kserf-canary").isEmpty() != isEnabled
+                    && fleet.grayFailure().startsWith("NoneFound") == isEnabled);
+    long before = agentCpuMillis();
+    Thread.sleep(IDLE_TIME);
+    return agentCpuMillis() - before;
+  }
+
+  private static long agentCpuMillis() {
+    return ProcessHandle.allProcesses()
+        .map(ProcessHandle::info)
+        .filter(it -> it.commandLine().orElse("").contains(" agent -config-dir /etc/kserf/"))
+        .mapToLong(it -> it.totalCpuDuration().orElseThrow().toMillis())
+        .sum();
+  }
+
+  /** The NetworkPolicy has an effect only if a policy controller runs. */
+  private void churn() {
+    var start = Instant.now();
+    var end = start.plus(CHURN_TIME);
+    var deny = new KubernetesSerialization().unmarshal("---\n" + DEFAULT_DENY, NetworkPolicy.class);
+    var namespaces = List.of(Drill.NAMESPACE, Fleet.NAMESPACE);
+    degradeAll("light-loss");
+    var load =
+        CompletableFuture.runAsync(
+            () -> saturateCpusUntil(end), task -> Thread.ofPlatform().daemon().start(task));
+    int rounds = 0;
+    for (; !load.isDone(); rounds++) {
+      fleet.cluster.command("up", "6");
+      namespaces.forEach(it -> fleet.api.resource(deny).inNamespace(it).create());
+      restart(Drill.NAMESPACE, "deployments");
+      namespaces.forEach(it -> fleet.api.resource(deny).inNamespace(it).delete());
+      restart(Fleet.NAMESPACE, "daemonsets", "--selector=app.kubernetes.io/name=kserf-canary");
+      fleet.kubectl("drain", "node-6", "--ignore-daemonsets", "--delete-emptydir-data");
+      fleet.cluster.command("node", "shutdown", "node-6");
+      fleet.kubectl("delete", "node/node-6");
+    }
+    degradeAll("none");
+    var warnings = warningsSince(start);
+    fleet.times.note(
+        "%d rounds of churn in %d minutes"
+            .formatted(rounds, Duration.between(start, Instant.now()).toMinutes()),
+        "warnings: " + warnings);
+    assertThat(warnings).noneMatch(it -> it.matches(".*: node node-[1-5]:.*"));
+  }
+
+  private void restart(String namespace, String... objects) {
+    for (var verb : List.of("restart", "status")) {
+      fleet.kubectl.run(
+          Stream.concat(Stream.of("-n", namespace, "rollout", verb), Stream.of(objects)).toList());
+    }
+  }
+
+  private static void saturateCpusUntil(Instant end) {
+    IntStream.range(0, Runtime.getRuntime().availableProcessors())
+        .parallel()
+        .forEach(
+            _ -> {
+              while (Instant.now().isBefore(end)) {
+                Thread.onSpinWait();
+              }
+            });
+  }
+}
