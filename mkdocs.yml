@@ -42,6 +42,7 @@ nav:
       - guides/heal-nodes.md
       - guides/fail-over-a-database.md
       - guides/reset-connections.md
+      - guides/gray-failures.md
       - guides/other-healers.md
       - guides/reload-configuration.md
       - guides/send-an-event.md

@@ -164,6 +164,7 @@ spec:
                 default:
                   enabled: false
                   hungKubelet: "Degraded"
+                  steps: []
                 description: "The detection and healing of nodes that work only in\
                   \ part."
                 properties:
@@ -178,8 +179,9 @@ spec:
                     default: "Degraded"
                     description: "The diagnosis of a node whose agent works while\
                       \ Kubernetes no longer hears from its kubelet. With NodeDown,\
-                      \ the node gets spec.steps, including a fence. A kubelet that\
-                      \ cannot reach the API server looks the same. Default: Degraded."
+                      \ the node gets spec.steps, including a fence, if evidence.probePort\
+                      \ also accepts the operator's connections without answering.\
+                      \ Default: Degraded."
                     enum:
                     - "Degraded"
                     - "NodeDown"

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +143,7 @@ final class ResetController implements SyncServer.Receiver {
     Instant recheckAt = Instant.MIN;
     Instant sweepAt = Instant.MAX;
     int sweeps;
+    @Nullable Set<Integer> established;
     final Set<Integer> counted = new HashSet<>();
 
     Incident(WatchedNode listed, WatchedNode probed) {
@@ -360,7 +362,9 @@ final class ResetController implements SyncServer.Receiver {
     var connections = connectionsTo(due);
     for (var incident : due) {
       var own =
-          connections.stream().filter(connection -> connection.leadsTo(incident.node)).toList();
+          connections.stream()
+              .filter(connection -> connection.leadsTo(incident.node) && !connection.isFinished())
+              .toList();
       boolean resets = incident.phase == Phase.RESETTING;
       boolean isEnforced = incident.node.isEnforced();
       int count = 0;
@@ -383,7 +387,12 @@ final class ResetController implements SyncServer.Receiver {
 
   private List<Connection> connectionsTo(List<Incident> some) {
     return dataPath.connections(
-        connection -> some.stream().anyMatch(incident -> connection.leadsTo(incident.probed)));
+        connection ->
+            some.stream()
+                .anyMatch(
+                    incident ->
+                        connection.leadsTo(incident.probed)
+                            && (incident.node.isDegraded() || !connection.isFinished())));
   }
 
   /** Probes the lost nodes, and then the witnesses. */
@@ -425,7 +434,10 @@ final class ResetController implements SyncServer.Receiver {
   private void samplePods(List<Incident> some) {
     var connections = some.isEmpty() ? List.<Connection>of() : connectionsTo(some);
     for (var incident : some) {
-      incident.needsSample = false;
+      incident.needsSample = incident.node.isDegraded() && incident.phase == Phase.PROBING;
+      if (incident.node.isDegraded()) {
+        watchForNewConnections(incident, connections);
+      }
       incident.sampledPods =
           incident.probed.sample(
               connections.stream()
@@ -434,6 +446,22 @@ final class ResetController implements SyncServer.Receiver {
                   .distinct()
                   .toList());
     }
+  }
+
+  /**
+   * A firewall may block probes from hosts, but not the clients. A new connection then counts as an
+   * answer.
+   */
+  private void watchForNewConnections(Incident incident, List<Connection> connections) {
+    var established =
+        connections.stream()
+            .filter(it -> it.leadsTo(incident.probed) && (it.isOpen() || it.isFinished()))
+            .map(Connection::id)
+            .collect(Collectors.toSet());
+    if (incident.established != null && !incident.established.containsAll(established)) {
+      onAnswer(incident, incident.node.probes().getFirst());
+    }
+    incident.established = established;
   }
 
   private synchronized void onAnswer(Incident incident, Address address) {

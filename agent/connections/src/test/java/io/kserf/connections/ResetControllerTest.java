@@ -478,4 +478,15 @@ class ResetControllerTest {
     run(21);
     assertThat(kernel.avoided).isEmpty();
   }
+
+  @Test
+  void aDegradedNodeIsNotAvoidedWhileClientsConnectToIt() {
+    silent.addAll(List.of(CANARY.host(), POD.host()));
+    sync(true, DEGRADED);
+    for (int id = 2; id < 40; id++) {
+      run(1);
+      connect(id, POD, true, false);
+    }
+    assertThat(kernel.hadRules).isFalse();
+  }
 }

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * The limits of a policy: which healings may start and continue. Pure. A node counts as unhealthy
  * from the moment that it is unreachable until its healing is over. So a zone that fails one node
  * after another is seen as a storm before the first step, and a node that is back but not yet
- * stable does not let the next healing start.
+ * stable does not let the next healing start. Degraded nodes never hold up the healing of a node
+ * that is down.
  */
 final class HealingBudget {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -41,6 +42,7 @@ final class HealingBudget {
   private final List<SerfHealing> healings;
   private final Map<String, Integer> unhealthyByZone = new HashMap<>();
   private final int unhealthy;
+  private final int degraded;
 
   /**
    * Why the healing of a node does not start or continue.
@@ -75,13 +77,26 @@ final class HealingBudget {
     this.healings = new ArrayList<>(healings);
     var beingHealed =
         own()
-            .filter(HealingPlanner::isActive)
+            .filter(HealingBudget::isActiveForDownNode)
             .map(healing -> healing.getSpec().node().uid())
             .collect(Collectors.toSet());
     nodes.stream()
-        .filter(node -> node.isUnhealthy() || beingHealed.contains(node.uid()))
+        .filter(node -> node.mayBeDown() || beingHealed.contains(node.uid()))
         .forEach(node -> unhealthyByZone.merge(node.zone(), 1, Integer::sum));
     unhealthy = unhealthyByZone.values().stream().mapToInt(Integer::intValue).sum();
+    degraded =
+        (int)
+            nodes.stream()
+                .filter(
+                    node ->
+                        node.isUnhealthy()
+                            && !node.mayBeDown()
+                            && !beingHealed.contains(node.uid()))
+                .count();
+  }
+
+  private static boolean isActiveForDownNode(SerfHealing healing) {
+    return HealingPlanner.isActive(healing) && healing.getSpec().diagnosis() == Diagnosis.NODE_DOWN;
   }
 
   private Stream<SerfHealing> own() {
@@ -89,7 +104,7 @@ final class HealingBudget {
   }
 
   int unhealthy() {
-    return unhealthy;
+    return unhealthy + degraded;
   }
 
   /** A percentage is rounded up, so that one node of a small cluster may be healed. */
@@ -110,7 +125,7 @@ final class HealingBudget {
 
   String summary() {
     return "%d of %d nodes are unhealthy, and the limit is %d"
-        .formatted(unhealthy, selected, maxUnhealthy());
+        .formatted(unhealthy(), selected, maxUnhealthy());
   }
 
   /** Counts a healing that starts now. */
@@ -142,7 +157,7 @@ final class HealingBudget {
     if (exemption.isPresent()) {
       return blocker(BlockedBy.EXEMPT, exemption.get());
     }
-    if (isStorm()) {
+    if (isStorm() || (node.diagnosis() == Diagnosis.DEGRADED && unhealthy() > maxUnhealthy())) {
       return blocker(BlockedBy.STORM, summary());
     }
     int inZone = unhealthyByZone.getOrDefault(node.zone(), 0);
@@ -206,7 +221,7 @@ final class HealingBudget {
   static Optional<Blocker> controlPlaneBlocker(
       String node, SerfHealingPolicySpec.Mode mode, Stream<SerfHealing> healings) {
     return healings
-        .filter(HealingPlanner::isActive)
+        .filter(HealingBudget::isActiveForDownNode)
         .filter(
             other ->
                 other.getSpec().controlPlane()

@@ -97,8 +97,8 @@ final class PolicyController {
   /** When the cooldown of each node started, by the node's UID. */
   private final Map<String, Instant> cooldownStarts = new HashMap<>();
 
-  /** When the last block of each suspect node ended, or is to end, by the node's UID. */
-  private final Map<String, Instant> blockedUntil = new HashMap<>();
+  /** When the last block of each suspect node ended, or is to end. */
+  private final Map<HealingKey, Instant> blockedUntil = new HashMap<>();
 
   private Collection<SerfHealing> previouslyActive = List.of();
   private List<String> drained = List.of();
@@ -210,13 +210,14 @@ final class PolicyController {
   }
 
   private static SerfHealingPolicy observing(SerfHealingPolicy policy) {
+    var gray = policy.getSpec().grayFailures();
     var observing = new SerfHealingPolicy();
     observing.setMetadata(policy.getMetadata());
     observing.setSpec(
         SerfHealingPolicySpecBuilder.builder(policy.getSpec())
             .mode(SerfHealingPolicySpec.Mode.OBSERVE)
             .steps(List.of())
-            .grayFailures(GrayFailures.DEFAULT)
+            .grayFailures(new GrayFailures(gray.enabled(), gray.hungKubelet(), List.of()))
             .build());
     return observing;
   }
@@ -247,7 +248,7 @@ final class PolicyController {
     var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
     var relevant = relevant(findings, own);
     var uids = relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet());
-    blockedUntil.keySet().retainAll(uids);
+    blockedUntil.keySet().removeIf(key -> !uids.contains(key.nodeUid()));
     for (var health : relevant) {
       verdicts.putAll(verdictsOf(health, spec, budget, findings, isNewMode));
       var key =
@@ -268,7 +269,7 @@ final class PolicyController {
         budget.add(healing);
         active.put(key, healing);
       } else {
-        blocker.ifPresent(it -> block(node, it.rule(), now));
+        blocker.ifPresent(it -> block(key, it.rule(), now));
         waiting.put(node, blocker);
       }
     }
@@ -292,18 +293,19 @@ final class PolicyController {
       HealingBudget budget,
       Findings findings,
       boolean isNewMode) {
-    var blocker = budget.stepBlocker(health, Optional.ofNullable(cooldownStarts.get(health.uid())));
-    blocker
-        .map(Blocker::rule)
-        .or(() -> Optional.of(BlockedBy.OBSERVING).filter(_ -> isNewMode))
-        .ifPresent(rule -> block(health, rule, findings.observedAt()));
     var verdicts = new HashMap<HealingKey, HealingPlanner.Diagnosed>();
     for (var diagnosis : List.of(Diagnosis.NODE_DOWN, Diagnosis.DEGRADED)) {
       var node = health.forHealingOf(diagnosis);
+      var key = new HealingKey(node.uid(), diagnosis);
+      var blocker = budget.stepBlocker(node, Optional.ofNullable(cooldownStarts.get(node.uid())));
+      blocker
+          .map(Blocker::rule)
+          .or(() -> Optional.of(BlockedBy.OBSERVING).filter(_ -> isNewMode))
+          .ifPresent(rule -> block(key, rule, findings.observedAt()));
       var waitingSince =
-          node.awaySince().map(since -> later(since, blockedUntil.getOrDefault(node.uid(), since)));
+          node.awaySince().map(since -> later(since, blockedUntil.getOrDefault(key, since)));
       verdicts.put(
-          new HealingKey(node.uid(), diagnosis),
+          key,
           new HealingPlanner.Diagnosed(
               spec, node, blocker, waitingSince, findings.confirmedAt(node)));
     }
@@ -352,10 +354,9 @@ final class PolicyController {
   }
 
   /** A node is most likely to come back just when a block ends, so its delay starts again. */
-  private void block(NodeHealth node, BlockedBy rule, Instant now) {
+  private void block(HealingKey key, BlockedBy rule, Instant now) {
     boolean isStorm = rule == BlockedBy.STORM || rule == BlockedBy.ZONE_LIMIT;
-    blockedUntil.merge(
-        node.uid(), isStorm ? now.plus(STORM_COOLDOWN) : now, PolicyController::later);
+    blockedUntil.merge(key, isStorm ? now.plus(STORM_COOLDOWN) : now, PolicyController::later);
   }
 
   private static Instant later(Instant one, Instant other) {

@@ -189,6 +189,11 @@ final class PolicyEffects implements PolicyController.Effects {
   }
 
   @Override
+  public void checkKubelet(String ip, int port, Consumer<Boolean> then) {
+    runner.perform(() -> KubeletCheck.hangs(ip, port), _ -> false, then);
+  }
+
+  @Override
   public void readLeases(List<String> nodes, Consumer<Optional<List<Lease>>> then) {
     var leases = client.leases().inNamespace(ResourceNames.NODE_LEASES);
     Supplier<List<Lease>> singly =

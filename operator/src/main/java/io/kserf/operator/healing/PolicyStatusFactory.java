@@ -144,13 +144,13 @@ final class PolicyStatusFactory {
       conditions.setTrue(GRAY_FAILURE, reason, Listing.ofFirst(5, messages, "; "));
     } else if (findings.insufficientData().isPresent()) {
       conditions.setUnknown(GRAY_FAILURE, "InsufficientData", findings.insufficientData().get());
-    } else if (network.answering() < nodes) {
+    } else if (!network.unprobed().isEmpty()) {
       conditions.setUnknown(
           GRAY_FAILURE,
           "CanariesMissing",
           canaryProblem.orElse(
-              "the canary pods of only %d of %d nodes have answered: check the pods with the label app.kubernetes.io/name=kserf-canary"
-                  .formatted(network.answering(), nodes)));
+              "no canary pod has answered on %s: check the pods with the label app.kubernetes.io/name=kserf-canary, and that NetworkPolicies allow their TCP port 9"
+                  .formatted(Listing.ofFirst(3, network.unprobed(), ", "))));
     } else {
       conditions.setFalse(
           GRAY_FAILURE, "NoneFound", "the pods of %d nodes are probed".formatted(nodes));

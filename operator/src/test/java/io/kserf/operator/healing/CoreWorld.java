@@ -79,6 +79,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
 
   DiffableMap<Node> nodes = DiffableMap.empty();
   boolean answersLeaseReads = true;
+  boolean kubeletsAnswerRequests;
   boolean leads = true;
   boolean isExclusive = true;
   Optional<String> nodeOfOtherLeader = Optional.empty();
@@ -289,6 +290,11 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
         failure.isPresent() ? "True" : "",
         "");
     answers.add(() -> then.accept(Optional.empty()));
+  }
+
+  @Override
+  public void checkKubelet(String ip, int port, Consumer<Boolean> then) {
+    answers.add(() -> then.accept(!kubeletsAnswerRequests));
   }
 
   @Override

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.operator.healing.diagnosis.GrayFailure;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,7 +86,7 @@ class GrayFailureTest {
             "n5 cannot reach the pods of n1, but other nodes can",
             "n1 cannot reach the pods of n5, but other nodes can");
     world.runFor(120);
-    assertThat(world.health("n5").silentCanary()).contains("n5/canary");
+    assertThat(world.health("n5").silentAddresses()).contains("n5/canary");
     assertThat(world.healings).isEmpty();
     assertThat(hasCondition("n5")).isFalse();
   }
@@ -117,7 +119,7 @@ class GrayFailureTest {
     world.podNetwork.drops = (from, to) -> (from + to).contains("n5") && random.nextDouble() < 0.64;
     world.runFor(60);
     assertThat(sentences()).containsExactly("4 of 4 nodes lose many of their packets to n5");
-    assertThat(world.health("n5").silentCanary()).isEmpty();
+    assertThat(world.health("n5").silentAddresses()).isEmpty();
   }
 
   @Test
@@ -138,7 +140,11 @@ class GrayFailureTest {
     drop("n5/(canary|pod)");
     world.policy.setSpec(Healings.policy(POLICY).getSpec());
     assertNothingIsNamedFor(30);
-    assertThat(world.result().findings().podNetwork().answering()).isEqualTo(4);
+    assertThat(world.result().findings().podNetwork().unprobed()).containsExactly("n5");
+
+    drop("n[45]/(canary|pod)");
+    world.runFor(10);
+    assertThat(sentences()).containsExactly("3 of 3 nodes reach n4, but none reaches its pods");
   }
 
   @Test
@@ -183,10 +189,16 @@ class GrayFailureTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Degraded, " + TAINT, "NodeDown, EXECUTE cordon n5"})
-  void aHungKubeletGetsTheStepsThatThePolicyChooses(String choice, String attempt) {
+  @CsvSource({
+    "Degraded, false, " + TAINT,
+    "NodeDown, true, " + TAINT,
+    "NodeDown, false, EXECUTE cordon n5"
+  })
+  void aHungKubeletGetsTheStepsThatThePolicyChooses(
+      String choice, boolean answers, String attempt) {
     world = new CoreWorld(POLICY.replace("true", "true, hungKubelet: " + choice));
     world.silentKubelets.add("n5");
+    world.kubeletsAnswerRequests = answers;
     assertNothingIsNamedFor(50);
     world.setCondition("n5", "Ready", "Unknown", "");
     world.runFor(20);
@@ -204,5 +216,50 @@ class GrayFailureTest {
     drop("n40[0-4][16]/(canary|pod)");
     world.runFor(15);
     assertThat(sentences()).hasSize(10);
+  }
+
+  @Test
+  void aDegradedNodeDoesNotHoldUpTheHealingOfADeadOne() {
+    drop("n5/.*");
+    world.runFor(25);
+    drop("n[25]/.*");
+    world.lose("n2");
+    world.runFor(90);
+    assertThat(world.attempts).containsExactly(TAINT, "EXECUTE cordon n2");
+  }
+
+  @Test
+  void missingEvidenceNeitherContinuesNorUndoesTheSteps() {
+    drop("n5/.*");
+    world.runFor(25);
+    world.podNetwork.deletedPods.add("n5/canary");
+    world.runFor(120);
+    assertThat(world.attempts).containsExactly(TAINT);
+  }
+
+  @Test
+  void aBrokenLinkToASmallZoneIsAPath() {
+    world = new CoreWorld(POLICY, 30);
+    Stream.of("n8", "n9")
+        .forEach(
+            name ->
+                world.edit(
+                    name, it -> it.getMetadata().getLabels().put(ClusterNode.ZONE_LABEL, "b")));
+    world.podNetwork.drops = (from, to) -> from.matches("n[89]") != to.matches("n[89]/.*");
+    world.runFor(120);
+    assertThat(world.health("n8").grayFailure())
+        .map(GrayFailure::kind)
+        .contains(GrayFailure.Kind.BROKEN_PATH);
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
+  void manyBrokenPathsDoNotHideABadNode() {
+    world = new CoreWorld(POLICY, 100);
+    world.podNetwork.drops = (from, to) -> from.equals("n13") && to.matches("n\\d[258]/.*");
+    world.runFor(20);
+    world.podNetwork.drops = world.podNetwork.drops.or((_, to) -> to.startsWith("n5/"));
+    world.runFor(10);
+    assertThat(world.health("n5").degradation()).isPresent();
   }
 }

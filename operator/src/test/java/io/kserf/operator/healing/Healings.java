@@ -67,7 +67,8 @@ public final class Healings {
         true,
         false,
         Optional.empty(),
-        Instant.EPOCH);
+        Instant.EPOCH,
+        true);
   }
 
   /** A Ready node whose UID is its name, and whose member is alive. */
@@ -83,7 +84,8 @@ public final class Healings {
         false,
         false,
         Optional.empty(),
-        Instant.EPOCH);
+        Instant.EPOCH,
+        true);
   }
 
   private static Node node(String name) {

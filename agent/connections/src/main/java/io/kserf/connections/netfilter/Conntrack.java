@@ -58,7 +58,7 @@ final class Conntrack implements AutoCloseable {
     var state = find(entry, PROTOINFO, PROTOINFO_TCP, TCP_STATE);
     // Entries in other zones belong to Open vSwitch or a service mesh, and our packets would miss
     // them.
-    if (!state.hasRemaining() || state.get(0) == TIME_WAIT || find(entry, ZONE).hasRemaining()) {
+    if (!state.hasRemaining() || find(entry, ZONE).hasRemaining()) {
       return Optional.empty();
     }
     var reply = find(entry, TUPLE_REPLY);
@@ -70,6 +70,7 @@ final class Conntrack implements AutoCloseable {
             (find(entry, STATUS).getInt(0) & DNAT) != 0,
             switch (state.get(0)) {
               case SYN_SENT -> Connection.State.CONNECTING;
+              case TIME_WAIT -> Connection.State.FINISHED;
               case CLOSE -> Connection.State.CLOSED;
               default -> Connection.State.OPEN;
             },

@@ -1,7 +1,6 @@
 package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 
 /** The detection and healing of nodes that work only in part. */
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(value = StepRules.HAS_DELAY, message = StepRules.HAS_DELAY_MESSAGE)
 @ValidationRule(
@@ -28,7 +26,7 @@ public record GrayFailures(
         @Default("false")
         boolean enabled,
     @JsonPropertyDescription(
-            "The diagnosis of a node whose agent works while Kubernetes no longer hears from its kubelet. With NodeDown, the node gets spec.steps, including a fence. A kubelet that cannot reach the API server looks the same. Default: Degraded.")
+            "The diagnosis of a node whose agent works while Kubernetes no longer hears from its kubelet. With NodeDown, the node gets spec.steps, including a fence, if evidence.probePort also accepts the operator's connections without answering. Default: Degraded.")
         @Default("Degraded")
         HungKubelet hungKubelet,
     @JsonPropertyDescription(

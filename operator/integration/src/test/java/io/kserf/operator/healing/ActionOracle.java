@@ -84,6 +84,7 @@ final class ActionOracle {
   /** Other tools act on the condition. */
   void onCondition(SimulatedMachine machine, NodeConditions.Report report) {
     if (report == NodeConditions.Report.NODE_DOWN
+        && !oracle.historyOf(machine).isJustIsolated()
         && !oracle.historyOf(machine).wasAwayFor(shortOutageOf(machine), grace())) {
       oracle.report(Rule.STEPS, machine, "was not away for long enough, and is reported as down");
     }
@@ -102,7 +103,8 @@ final class ActionOracle {
     }
     var delay =
         step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : shortOutageOf(machine);
-    if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {
+    boolean looksDead = !step.isIrreversible() && oracle.historyOf(machine).isJustIsolated();
+    if (!looksDead && !oracle.historyOf(machine).wasAwayFor(delay, grace())) {
       oracle.report(Rule.STEPS, machine, "was not away for long enough, and " + what);
     } else if (!oracle.leaseHolder.equals(Optional.of(operator))) {
       oracle.report(Rule.STEPS, machine, what + " from an operator that has lost the Lease");
@@ -122,7 +124,9 @@ final class ActionOracle {
     var history = oracle.historyOf(machine);
     var failure = history.lastGrayFailure;
     boolean isDegraded = failure.lasted(delay) && !history.isOlder(failure.end(), grace());
-    if (!isDegraded && !history.wasAwayFor(delay.plus(SHORT_OUTAGE), grace())) {
+    // The guide requires faster links, because a probe cannot tell such a delay from loss.
+    boolean isTooSlow = machine.slowness().toMillis() > 700;
+    if (!isDegraded && !isTooSlow && !history.wasAwayFor(delay.plus(SHORT_OUTAGE), grace())) {
       oracle.report(Rule.STEPS, machine, "was not degraded for long enough, and " + what);
     }
     degradedSteps.add(machine.name + " " + what);

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,12 +59,8 @@ class GrayFailureMatrixIT {
   void aFaultIsNamedInTimeAndOnlyADegradedNodeIsEvicted(
       GrayFault fault, int seconds, GrayFailure.@Nullable Kind kind) {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      start(seed);
-      var machines =
-          new FaultInjector(cluster, seed)
-              .some(10).stream()
-                  .filter(it -> it.operatorHost.isEmpty() && !it.isControlPlane)
-                  .toList();
+      start(seed, POLICY);
+      var machines = workers(seed);
       var machine = machines.getFirst();
       boolean isOwnFault = fault != GrayFault.BROKEN_PAIR && fault != GrayFault.ALL_NODES;
       machine.degradedSince = Optional.of(cluster.now()).filter(_ -> isOwnFault);
@@ -112,15 +109,37 @@ class GrayFailureMatrixIT {
   @Execution(ExecutionMode.SAME_THREAD)
   void otherFaultsAreNotMistakenForGrayFailures(Fault fault) {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      start(seed);
+      start(seed, POLICY);
       fault.inject(cluster, new SplittableRandom(seed).nextLong());
       assertThat(finish()).as("seed %d", seed).isEmpty();
     }
   }
 
-  private void start(int seed) {
+  /** The oracle knows no such choice, so this test checks the result itself. */
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aPolicyCanHaveAHungKubeletFenced() {
+    start(1, POLICY.replace("true", "true, hungKubelet: NodeDown"));
+    var machine = workers(1).getFirst();
+    machine.isKubeletHung = true;
+    machine.onFence = () -> machine.isKubeletHung = false;
+    cluster.network.time().run(Duration.ofMinutes(4));
+
+    assertThat(cluster.controlPlane.fences.values())
+        .singleElement()
+        .matches(it -> it.statusOrEmpty().releaseTime() != null, "has released the node");
+    assertThat(machine.boots).isEqualTo(2);
+    assertThat(oracle.isMarked(machine)).isFalse();
+  }
+
+  private List<SimulatedMachine> workers(int seed) {
+    return new FaultInjector(cluster, seed)
+        .some(10).stream().filter(it -> it.operatorHost.isEmpty() && !it.isControlPlane).toList();
+  }
+
+  private void start(int seed, String policy) {
     cluster = new SimulatedCluster(seed, SimulatedCluster.Shape.USUAL);
-    oracle = HealingScenario.install(cluster, List.of(Healings.policy(POLICY)));
+    oracle = HealingScenario.install(cluster, List.of(Healings.policy(policy)));
     cluster.network.time().run(HealingScenario.WARM_UP);
   }
 

@@ -115,6 +115,12 @@ final class MachineHistory {
     hadAgent = hasAgent;
   }
 
+  /** A machine that reaches only the API server looks dead until its Lease is renewed again. */
+  boolean isJustIsolated() {
+    return machine.degradedSince.filter(it -> !isOlder(it, LATE_RENEWAL.plusSeconds(5))).isPresent()
+        && machinesReachedBy(machine.hosts.kernel()) <= 1;
+  }
+
   private boolean isLinkedToApiServers(VirtualHost<?> host) {
     int linked = 0;
     for (var server : cluster.apiServers) {

@@ -363,6 +363,16 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     }
 
     @Override
+    public void checkKubelet(String ip, int port, Consumer<Boolean> then) {
+      var target = cluster.machineAt(ip);
+      process.call(
+          target.hosts.kernel().address(),
+          TIMEOUT,
+          () -> Optional.of(target.isKubeletHung),
+          hangs -> andPass(then).accept(hangs.orElse(false)));
+    }
+
+    @Override
     public void readLeases(List<String> nodes, Consumer<Optional<List<Lease>>> then) {
       request(
           () -> controlPlane.leases(name -> nodes.isEmpty() || nodes.contains(name)),

@@ -97,24 +97,24 @@ final class WatchedNodes {
     var watched = new HashMap<String, WatchedNode>();
     all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
     for (var node : policy.getSpec().suspend() ? List.<NodeHealth>of() : nodes) {
-      var canary = node.silentCanary().map(Address::parse);
+      var silent = node.silentAddresses().stream().map(Address::parse).toList();
+      boolean isDegraded = !silent.isEmpty();
       var probes =
-          canary
-              .map(List::of)
-              .orElseGet(() -> probes(node.node(), policy.getSpec().evidence(), gossipPort));
-      if (probes.isEmpty() || isSpared(node, now)) {
+          isDegraded ? silent : probes(node.node(), policy.getSpec().evidence(), gossipPort);
+      if (probes.isEmpty()
+          || isSpared(isDegraded ? node.forHealingOf(Diagnosis.DEGRADED) : node, now)) {
         continue;
       }
       List<Cidr> pods = List.of();
       if (podsOn == null) {
         pods = podCidrs(node.node());
-      } else if (canary.isPresent()
+      } else if (isDegraded
           || (node.finding().isSilent() && !node.isAwayFor(SUPPLY_ADDRESSES_FOR, now))) {
         pods = podsOn.apply(node.name()).stream().flatMap(WatchedNodes::addressesOf).toList();
       }
       watched.put(
           node.name(),
-          new WatchedNode(node.name(), probes, pods, isEnforced, canary.isPresent())
+          new WatchedNode(node.name(), probes, pods, isEnforced, isDegraded)
               .withOnlyPods(isInPodNetwork));
     }
     return watched;
@@ -142,7 +142,7 @@ final class WatchedNodes {
   private static boolean isSpared(NodeHealth node, Instant now) {
     boolean isAlive =
         node.diagnosis() == Diagnosis.AGENT_DOWN || node.diagnosis() == Diagnosis.PARTITIONED;
-    return (isAlive && node.silentCanary().isEmpty())
+    return (isAlive && node.silentAddresses().isEmpty())
         || NodeExemption.isPaused(node.node())
         || NodeExemption.of(node.node(), Duration.between(node.awaySince().orElse(now), now))
             .isPresent();

@@ -1,14 +1,15 @@
 package io.kserf.operator.healing.diagnosis;
 
-import java.util.Optional;
+import java.util.List;
 
 /**
  * A fault of a node that is alive, or of a path to it.
  *
  * @param message one sentence that says what is broken and who saw it
- * @param silentCanary the address of the node's canary, if some node cannot reach its pods at all
+ * @param silentAddresses the addresses of the node's canary and host that some node cannot reach at
+ *     all
  */
-public record GrayFailure(Kind kind, String message, Optional<String> silentCanary) {
+public record GrayFailure(Kind kind, String message, List<String> silentAddresses) {
   /** What is broken. */
   public enum Kind {
     PODS_UNREACHABLE,
@@ -22,7 +23,7 @@ public record GrayFailure(Kind kind, String message, Optional<String> silentCana
   }
 
   static GrayFailure of(Kind kind, String message) {
-    return new GrayFailure(kind, message, Optional.empty());
+    return new GrayFailure(kind, message, List.of());
   }
 
   /** Whether the fault is the node's own, and allows steps. */

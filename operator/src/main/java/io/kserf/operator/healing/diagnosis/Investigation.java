@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * thread-safe.
  *
  * <ul>
- *   <li>A probe counts only if its observer reaches most of the other observers' canaries at the
+ *   <li>Silence counts only if its observer reaches most of the other observers' canaries at the
  *       same time.
  *   <li>A path is silent if neither the canary nor any sampled pod has answered {@value #STREAK}
  *       probes in a row. One answering pod shows that only the canary is broken.
@@ -118,19 +118,27 @@ final class Investigation {
       RpcAddressProbe probe,
       Instant now) {
     long reached = witnesses.stream().filter(probe::answers).count();
+    boolean podAnswers = pods.stream().anyMatch(probe::answers);
     if (prober.equals(canary)) {
       outgoingMisses = reached == 0 ? outgoingMisses + 1 : 0;
-    } else if (reached * 2 > witnesses.size() && paths.get(prober) instanceof Path path) {
+    } else if (!podAnswers && reached * 2 <= witnesses.size()) {
+      paths.replace(prober, new Path());
+    } else if (paths.get(prober) instanceof Path path) {
       path.sampledAt = now;
       path.samples.addFirst(
           new Sample(
               probe.prompt().contains(canary.address()),
-              pods.stream().anyMatch(probe::answers),
+              podAnswers,
               probe.prompt().contains(canary.host())));
       if (path.samples.size() > LOSS_WINDOW) {
         path.samples.removeLast();
       }
     }
+  }
+
+  /** Whether some observer reaches the node, which is therefore not to blame. */
+  boolean isReachedBySome(Instant now) {
+    return !observers(now, Path::isClear).isEmpty();
   }
 
   /** Forgets the suspect's own results, because its agent does not answer. */
@@ -197,7 +205,11 @@ final class Investigation {
   }
 
   private Optional<GrayFailure> silence(Kind kind, String message) {
-    return Optional.of(new GrayFailure(kind, message, Optional.of(canary.address())));
+    var silent =
+        kind == Kind.HOST_UNREACHABLE
+            ? List.of(canary.address(), canary.host())
+            : List.of(canary.address());
+    return Optional.of(new GrayFailure(kind, message, silent));
   }
 
   /** The sorted names of the observers whose results are recent and match. */

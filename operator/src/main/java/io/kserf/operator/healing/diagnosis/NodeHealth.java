@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param isFlapping whether the machine has failed more than once recently
  * @param grayFailure the fault of a node that is alive, or of a path to it
  * @param degradationChangedAt when the node last became degraded or stopped being degraded
+ * @param isProvenSound whether the node's canary and kubelet have worked since then
  */
 @RecordBuilder
 public record NodeHealth(
@@ -36,7 +37,8 @@ public record NodeHealth(
     boolean isProbed,
     boolean isFlapping,
     Optional<GrayFailure> grayFailure,
-    Instant degradationChangedAt) {
+    Instant degradationChangedAt,
+    boolean isProvenSound) {
   /** The type of the node condition that exists while a node is degraded. */
   public static final String DEGRADED_CONDITION = "SerfDegraded";
 
@@ -69,16 +71,15 @@ public record NodeHealth(
    * Whether the node counts towards the limits. A node whose agent alone has failed is healthy. A
    * new operator cannot tell that from a hung machine at first, so it relies on Kubernetes.
    */
-  public boolean isUnhealthy() {
-    return degradation().isPresent()
-        || switch (diagnosis()) {
-          case HEALTHY, AGENT_DOWN ->
-              member.isLost()
-                  ? !ClusterNode.isReady(node)
-                  : member == NodeSnapshot.MemberState.ABSENT && ClusterNode.isUnheardOf(node);
-          case INSUFFICIENT_DATA -> member.isLost();
-          case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, DEGRADED, NODE_DOWN -> true;
-        };
+  public boolean mayBeDown() {
+    return switch (diagnosis()) {
+      case HEALTHY, AGENT_DOWN ->
+          member.isLost()
+              ? !ClusterNode.isReady(node)
+              : member == NodeSnapshot.MemberState.ABSENT && ClusterNode.isUnheardOf(node);
+      case INSUFFICIENT_DATA -> member.isLost();
+      case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, DEGRADED, NODE_DOWN -> true;
+    };
   }
 
   /** Whether the node has shown no sign of life for at least this long. */
@@ -91,14 +92,18 @@ public record NodeHealth(
     return upSince.filter(since -> !now.isBefore(since.plus(duration))).isPresent();
   }
 
+  public boolean isUnhealthy() {
+    return mayBeDown() || degradation().isPresent();
+  }
+
   /** The gray failure, if it is the node's own. */
   public Optional<GrayFailure> degradation() {
     return grayFailure.filter(GrayFailure::degradesNode);
   }
 
-  /** See {@link GrayFailure#silentCanary}. */
-  public Optional<String> silentCanary() {
-    return grayFailure.flatMap(GrayFailure::silentCanary);
+  /** See {@link GrayFailure#silentAddresses}. */
+  public List<String> silentAddresses() {
+    return grayFailure.map(GrayFailure::silentAddresses).orElse(List.of());
   }
 
   /** Whether this or an earlier operator has set the condition. */
@@ -117,15 +122,19 @@ public record NodeHealth(
       return this;
     }
     var view = NodeHealthBuilder.builder(this);
-    degradation()
-        .ifPresentOrElse(
-            it ->
-                view.finding(NodeHealthEvaluator.Finding.of(trigger, it.message()))
-                    .awaySince(Optional.of(degradationChangedAt))
-                    .upSince(Optional.empty()),
-            () ->
-                view.upSince(
-                    upSince.map(since -> Collections.max(List.of(since, degradationChangedAt)))));
+    if (degradation().isPresent()) {
+      view.finding(NodeHealthEvaluator.Finding.of(trigger, degradation().get().message()))
+          .awaySince(Optional.of(degradationChangedAt))
+          .upSince(Optional.empty());
+    } else if (isProvenSound || upSince.isEmpty()) {
+      view.upSince(upSince.map(since -> Collections.max(List.of(since, degradationChangedAt))));
+    } else {
+      view.finding(
+              NodeHealthEvaluator.Finding.of(
+                  Diagnosis.INSUFFICIENT_DATA,
+                  "nothing has shown yet that its canary and its kubelet work again"))
+          .upSince(Optional.empty());
+    }
     return view.build();
   }
 }

@@ -35,6 +35,14 @@ final class NodeHistory {
   Instant lastAnswer = Instant.MIN;
   Instant lastSilence = Instant.MIN;
   Instant lastFalseAlarm = Instant.MIN;
+
+  /** When the node was last seen to have no gray failure. */
+  Instant lastSound = Instant.MIN;
+
+  /** When the kubelet last accepted a connection without answering. */
+  Instant lastKubeletHang = Instant.MIN;
+
+  Instant nextKubeletCheck = Instant.MIN;
   Optional<Instant> awaySince = Optional.empty();
 
   private Optional<Instant> upSince = Optional.empty();
@@ -144,7 +152,8 @@ final class NodeHistory {
         snapshot.port().isPresent(),
         flapping.isFlapping(now),
         grayFailure,
-        degradationChangedAt);
+        degradationChangedAt,
+        lastSound.isAfter(degradationChangedAt));
   }
 
   /**

@@ -99,6 +99,11 @@ public final class NodeMonitor {
     /** Connects to the agent of this node without waiting for the end of a backoff. */
     void reconnect(String node);
 
+    /**
+     * @param then gets true if the port accepts a connection, but does not react to a request
+     */
+    void checkKubelet(String ip, int port, Consumer<Boolean> then);
+
     /** Whether the regular probes have tried the machines of all these nodes. */
     boolean hasProbed(Collection<String> nodes);
 
@@ -270,6 +275,11 @@ public final class NodeMonitor {
         insufficientData
             .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
             .orElseGet(() -> evaluator.diagnose(snapshot));
+    if (!policy.grayFailures().enabled()) {
+      node.history.lastSound = now;
+    } else if (!ClusterNode.isUnheardOf(node.node)) {
+      node.history.lastSound = podNetwork.lastAnswerOf(node.history.uid);
+    }
     var grayFailure = Optional.ofNullable(network.failures().get(node.name()));
     if (policy.grayFailures().enabled()
         && insufficientData.isEmpty()
@@ -277,7 +287,8 @@ public final class NodeMonitor {
       var message =
           "the agent of %s answers, but its kubelet has stopped reporting to the API server"
               .formatted(node.name());
-      if (policy.grayFailures().hungKubelet() == GrayFailures.HungKubelet.NODE_DOWN) {
+      if (policy.grayFailures().hungKubelet() == GrayFailures.HungKubelet.NODE_DOWN
+          && confirmHang(node, policy.evidence().probePort(), now)) {
         finding = new Finding(Diagnosis.NODE_DOWN, message, false, true);
       } else {
         grayFailure = Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message));
@@ -288,6 +299,19 @@ public final class NodeMonitor {
     finding = isRecent(node.history.confirmedAt, now) ? finding : finding.outdated();
     return node.history.record(
         node.node, node.address, snapshot, finding, grayFailure, evaluator, now);
+  }
+
+  /** A kubelet that only cannot reach the API server still answers at its port, and is not down. */
+  private boolean confirmHang(Observed node, int port, Instant now) {
+    var history = node.history;
+    if (now.isAfter(history.nextKubeletCheck)) {
+      history.nextKubeletCheck = now.plus(RECONNECT_INTERVAL);
+      effects.checkKubelet(
+          node.address,
+          port,
+          hangs -> history.lastKubeletHang = hangs ? clock.instant() : Instant.MIN);
+    }
+    return isRecent(history.lastKubeletHang, now);
   }
 
   /** Whether evidence of this time has not expired. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
  *       most one probe per round, whatever the size of the cluster.
  *   <li>A miss starts an {@link Investigation} of the canary's node. If the agent misses its whole
  *       batch, its own node is investigated instead.
- *   <li>A canary that has never answered is not investigated, because its node may be starting, or
- *       may be isolated on purpose.
- *   <li>If more than one canary and more than a tenth of all are silent, the cause is probably a
- *       NetworkPolicy or the network plugin. Then no node is blamed.
+ *   <li>A node whose canaries have never answered is not investigated, because it may be starting,
+ *       or may be isolated on purpose.
+ *   <li>If more than one canary and more than a tenth of all are silent, or {@value
+ *       #MAX_INVESTIGATIONS} in any cluster, the cause is probably a NetworkPolicy or the network
+ *       plugin. Then no node is blamed.
  * </ul>
  */
 public final class PodNetworkMonitor {
@@ -44,7 +46,11 @@ public final class PodNetworkMonitor {
   private static final int ROUNDS_PER_SWEEP = 10;
   private static final int OBSERVERS = 5;
   private static final int QUORUM = 3;
-  private static final int MAX_INVESTIGATIONS = 10;
+  private static final int MAX_INVESTIGATIONS = 20;
+
+  /** After a reboot or an update, a new canary has this long to answer. */
+  private static final Duration STARTUP_TIME = Duration.ofMinutes(1);
+
   private static final Duration POD_READ_INTERVAL = Duration.ofSeconds(5);
 
   /** An investigation without a result makes room for others after this time. */
@@ -57,6 +63,10 @@ public final class PodNetworkMonitor {
   private final InstantSource clock;
   private final SortedMap<String, Investigation> investigations = new TreeMap<>();
   private final Set<Canary> answered = new HashSet<>();
+  private final Map<Canary, Instant> listedAt = new HashMap<>();
+
+  /** When a canary of each Node last answered, by the Node's UID. */
+  private final Map<String, Instant> lastAnswers = new HashMap<>();
 
   /** The number of sweeps in a row that have missed each canary. */
   private final Map<Canary, Integer> misses = new HashMap<>();
@@ -98,15 +108,16 @@ public final class PodNetworkMonitor {
    * @param failures by node. A node that is down has silent pods too, which the caller must rule
    *     out
    * @param widespread the description of a fault that affects many nodes
-   * @param answering the number of canaries that have answered at least once
+   * @param unprobed the sorted names of the nodes without a canary that has answered
    * @param nextIn when the next round is due
    */
   public record Result(
       Map<String, GrayFailure> failures,
       Optional<String> widespread,
-      int answering,
+      List<String> unprobed,
       Duration nextIn) {
-    static final Result NONE = new Result(Map.of(), Optional.empty(), 0, Duration.ofDays(1));
+    static final Result NONE =
+        new Result(Map.of(), Optional.empty(), List.of(), Duration.ofDays(1));
   }
 
   PodNetworkMonitor(Effects effects, InstantSource clock) {
@@ -139,8 +150,18 @@ public final class PodNetworkMonitor {
     return new Result(
         failures,
         Optional.of(widespreadMessage).filter(_ -> now.isBefore(widespreadUntil)),
-        answered.size(),
+        unprobedNodes(),
         Duration.between(now, lastRound.plus(interval)).plusMillis(1));
+  }
+
+  private List<String> unprobedNodes() {
+    var probed = answered.stream().map(Canary::node).collect(Collectors.toSet());
+    return nodes.keySet().stream().filter(name -> !probed.contains(name)).sorted().toList();
+  }
+
+  /** When a canary of this Node last answered; {@link Instant#MIN} if none has. */
+  Instant lastAnswerOf(String uid) {
+    return lastAnswers.getOrDefault(uid, Instant.MIN);
   }
 
   private void followCanaries() {
@@ -149,13 +170,19 @@ public final class PodNetworkMonitor {
       canaries = latest;
       var current = Set.copyOf(latest);
       answered.retainAll(current);
+      listedAt.keySet().retainAll(current);
+      latest.forEach(it -> listedAt.putIfAbsent(it, clock.instant()));
+      lastAnswers
+          .keySet()
+          .retainAll(nodes.values().stream().map(NodeHealth::uid).collect(Collectors.toSet()));
       misses.keySet().retainAll(current);
       investigations.values().removeIf(it -> !current.contains(it.canary));
     }
   }
 
   private Map<String, GrayFailure> conclude(Instant now) {
-    int quorum = Math.clamp(nodes.size() - 1L, 2, QUORUM);
+    long inService = answered.stream().filter(this::isInService).limit(QUORUM + 1).count();
+    int quorum = Math.clamp(inService - 1, 2, QUORUM);
     var failures = new TreeMap<String, GrayFailure>();
     investigations.forEach(
         (node, it) -> it.conclude(quorum, now).ifPresent(found -> failures.put(node, found)));
@@ -171,7 +198,7 @@ public final class PodNetworkMonitor {
   private boolean isWidespread(Map<String, GrayFailure> failures, Instant now) {
     var silent =
         misses.entrySet().stream()
-            .filter(it -> it.getValue() >= Investigation.STREAK && isInService(it.getKey()))
+            .filter(it -> it.getValue() >= Investigation.STREAK && isExpectedToAnswer(it.getKey()))
             .map(it -> it.getKey().node());
     var blamed =
         failures.entrySet().stream()
@@ -183,7 +210,7 @@ public final class PodNetworkMonitor {
             .filter(
                 name -> nodes.get(name) instanceof NodeHealth node && node.upSince().isPresent())
             .count();
-    int limit = Math.max(1, nodes.size() / 10);
+    int limit = Math.clamp(nodes.size() / 10, 1, MAX_INVESTIGATIONS - 1);
     if (affected > limit) {
       widespreadUntil = now.plus(WIDESPREAD_COOLDOWN);
       widespreadMessage =
@@ -219,7 +246,8 @@ public final class PodNetworkMonitor {
 
   private void onSweep(Canary prober, List<Canary> targets, RpcAddressProbe probe) {
     for (var target : targets) {
-      if (probe.answers(target.address())) {
+      if (probe.answers(target.address()) && nodes.get(target.node()) instanceof NodeHealth node) {
+        lastAnswers.put(node.uid(), clock.instant());
         answered.add(target);
         misses.remove(target);
       } else {
@@ -227,23 +255,41 @@ public final class PodNetworkMonitor {
       }
     }
     var missed = targets.stream().filter(it -> !probe.prompt().contains(it.address())).toList();
-    if (missed.size() > 1 && missed.size() == targets.size()) {
+    if (missed.size() > 1 && missed.size() * 2 > targets.size()) {
       suspect(prober, missed.getFirst());
+      suspect(missed.getFirst(), prober);
     } else {
       missed.forEach(target -> suspect(target, prober));
     }
   }
 
+  private boolean isExpectedToAnswer(Canary canary) {
+    var now = clock.instant();
+    boolean hasStarted = now.isAfter(listedAt.getOrDefault(canary, now).plus(STARTUP_TIME));
+    return isInService(canary)
+        && nodes.get(canary.node()) instanceof NodeHealth node
+        && (answered.contains(canary)
+            || node.isReportedDegraded()
+            || (hasStarted && lastAnswers.containsKey(node.uid())));
+  }
+
   private void suspect(Canary canary, Canary firstObserver) {
-    boolean hasAnswered =
-        answered.contains(canary)
-            || (nodes.get(canary.node()) instanceof NodeHealth node && node.isReportedDegraded());
-    if (leads
-        && hasAnswered
-        && investigations.size() < MAX_INVESTIGATIONS
-        && !investigations.containsKey(canary.node())
-        && !clock.instant().isBefore(widespreadUntil)) {
-      var investigation = new Investigation(canary, clock.instant());
+    var now = clock.instant();
+    if (!leads
+        || !isExpectedToAnswer(canary)
+        || investigations.containsKey(canary.node())
+        || now.isBefore(widespreadUntil)) {
+      return;
+    }
+    // Broken paths must not use up the room for a node that several agents have missed.
+    if (investigations.size() == MAX_INVESTIGATIONS && misses.getOrDefault(canary, 0) > 1) {
+      investigations.values().stream()
+          .filter(it -> it.isReachedBySome(now))
+          .findFirst()
+          .ifPresent(it -> investigations.remove(it.canary.node()));
+    }
+    if (investigations.size() < MAX_INVESTIGATIONS) {
+      var investigation = new Investigation(canary, now);
       investigation.paths.put(firstObserver, new Investigation.Path());
       investigations.put(canary.node(), investigation);
       readPods(investigation);
@@ -320,7 +366,10 @@ public final class PodNetworkMonitor {
   }
 
   private boolean canProbe(Canary canary) {
-    return isInService(canary) && effects.reports().answers(canary.node());
+    return isInService(canary)
+        && effects.reports().answers(canary.node())
+        && nodes.get(canary.node()) instanceof NodeHealth node
+        && node.degradation().isEmpty();
   }
 
   /** Kubernetes itself keeps traffic away from a node that is not Ready. */
