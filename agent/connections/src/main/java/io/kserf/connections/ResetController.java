@@ -388,11 +388,12 @@ final class ResetController implements SyncServer.Receiver {
   private List<Connection> connectionsTo(List<Incident> some) {
     return dataPath.connections(
         connection ->
-            some.stream()
-                .anyMatch(
-                    incident ->
-                        connection.leadsTo(incident.probed)
-                            && (incident.node.isDegraded() || !connection.isFinished())));
+            connection.server().port() != WatchedNode.POD_PROBE_PORT
+                && some.stream()
+                    .anyMatch(
+                        incident ->
+                            connection.leadsTo(incident.probed)
+                                && (incident.node.isDegraded() || !connection.isFinished())));
   }
 
   /** Probes the lost nodes, and then the witnesses. */

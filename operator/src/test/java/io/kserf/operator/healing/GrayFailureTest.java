@@ -3,6 +3,7 @@ package io.kserf.operator.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.util.List;
@@ -261,5 +262,19 @@ class GrayFailureTest {
     world.podNetwork.drops = world.podNetwork.drops.or((_, to) -> to.startsWith("n5/"));
     world.runFor(10);
     assertThat(world.health("n5").degradation()).isPresent();
+  }
+
+  @Test
+  void aNodeThatReachesOnlyTheApiServerStaysDegradedWhileItsMemberFlaps() {
+    drop("n5/.*");
+    world.silence("n5");
+    world.silentKubelets.clear();
+    for (int i = 0; i < 5; i++) {
+      world.setMember("n5", ObservedMemberStatus.FAILED, false);
+      world.runFor(i == 0 ? 6 : 9);
+      world.setMember("n5", ObservedMemberStatus.ALIVE, false);
+      world.runFor(1);
+    }
+    assertThat(world.attempts).containsExactly(TAINT);
   }
 }

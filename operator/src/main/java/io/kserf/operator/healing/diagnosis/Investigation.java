@@ -39,11 +39,15 @@ final class Investigation {
   private static final int LOSS_GAPS = 4;
   private static final int SAMPLED_PODS = 3;
   private static final Duration PODS_VALID_FOR = Duration.ofSeconds(15);
+  private static final Duration HOST_ANSWER_VALID_FOR = Duration.ofSeconds(3);
 
   final Canary canary;
   final Instant startedAt;
   final Map<Canary, Path> paths = new LinkedHashMap<>();
   Instant nextPodRead = Instant.MIN;
+
+  /** The time from which the host counts as silent. It is in the future while the host answers. */
+  Instant hostSilentFrom;
 
   private List<String> otherPods = List.of();
   private Instant podsReadAt = Instant.MIN;
@@ -85,6 +89,7 @@ final class Investigation {
   Investigation(Canary canary, Instant now) {
     this.canary = canary;
     startedAt = now;
+    hostSilentFrom = now;
   }
 
   /**
@@ -125,6 +130,8 @@ final class Investigation {
       paths.replace(prober, new Path());
     } else if (paths.get(prober) instanceof Path path) {
       path.sampledAt = now;
+      hostSilentFrom =
+          probe.answers(canary.host()) ? now.plus(HOST_ANSWER_VALID_FOR) : hostSilentFrom;
       path.samples.addFirst(
           new Sample(
               probe.prompt().contains(canary.address()),

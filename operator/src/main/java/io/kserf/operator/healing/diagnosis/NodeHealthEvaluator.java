@@ -317,6 +317,13 @@ public final class NodeHealthEvaluator {
         && hasMissed(node, RENEWALS_WITHOUT_AGENT);
   }
 
+  /** Whether the kubelet has renewed its Lease since this time, and keeps doing so. */
+  boolean renewsSince(NodeSnapshot node, Instant time) {
+    return node.lease()
+        .filter(lease -> lease.renewedAfter(time.plus(WATCH_LATENCY)) && !isLate(lease, now))
+        .isPresent();
+  }
+
   /** Whether one renewal is missing. */
   static boolean isLate(NodeSnapshot.Lease lease, Instant now) {
     return now.isAfter(dueAt(lease, 1));

@@ -88,7 +88,7 @@ final class NodeHistory {
    * the node has been away.
    *
    * @param address the member's address; empty if no agent lists a member of this Node
-   * @param suspected counts only while the node is known to be alive
+   * @param suspected a gray failure, which does not count if the node is down
    */
   NodeHealth record(
       Node node,
@@ -111,9 +111,11 @@ final class NodeHistory {
       var end = latestEndOfLife(snapshot, evaluator, now).filter(at -> at.isBefore(now));
       awaySince = awaySince.map(since -> end.filter(since::isBefore).orElse(since));
     }
+    var grayFailure = suspected.filter(_ -> diagnosis != Diagnosis.NODE_DOWN);
     boolean isUp =
         diagnosis != Diagnosis.INSUFFICIENT_DATA
-            && ((member == MemberState.ALIVE && diagnosis != Diagnosis.NODE_DOWN)
+            && ((grayFailure.isPresent() && diagnosis == Diagnosis.AGENT_DOWN)
+                || (member == MemberState.ALIVE && diagnosis != Diagnosis.NODE_DOWN)
                 || evaluator.isKubeletAlive(snapshot)
                 || ((member == MemberState.FAILED || member == MemberState.ABSENT)
                     && snapshot.agentAnswers()));
@@ -133,7 +135,7 @@ final class NodeHistory {
     if (member == MemberState.FAILED && !confirmedAt.isBefore(memberSince)) {
       flapping.onMemberFailed(snapshot, finding, evaluator, now);
     }
-    var grayFailure = suspected.filter(_ -> isUp && !isAway);
+
     if (isDegraded != grayFailure.filter(GrayFailure::degradesNode).isPresent()) {
       isDegraded = !isDegraded;
       degradationChangedAt = now;

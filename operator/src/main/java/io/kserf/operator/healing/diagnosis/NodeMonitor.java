@@ -280,18 +280,16 @@ public final class NodeMonitor {
     } else if (!ClusterNode.isUnheardOf(node.node)) {
       node.history.lastSound = podNetwork.lastAnswerOf(node.history.uid);
     }
-    var grayFailure = Optional.ofNullable(network.failures().get(node.name()));
-    if (policy.grayFailures().enabled()
-        && insufficientData.isEmpty()
-        && evaluator.isKubeletHung(snapshot)) {
-      var message =
-          "the agent of %s answers, but its kubelet has stopped reporting to the API server"
-              .formatted(node.name());
-      if (policy.grayFailures().hungKubelet() == GrayFailures.HungKubelet.NODE_DOWN
-          && confirmHang(node, policy.evidence().probePort(), now)) {
+    Optional<GrayFailure> grayFailure = Optional.empty();
+    if (policy.grayFailures().enabled() && insufficientData.isEmpty()) {
+      grayFailure = grayFailureOf(node.name(), snapshot, network, evaluator, now);
+    }
+    if (grayFailure.orElse(null) instanceof GrayFailure(var kind, var message, var _)) {
+      if (kind == GrayFailure.Kind.KUBELET_HUNG && isHangDown(node, policy, now)) {
         finding = new Finding(Diagnosis.NODE_DOWN, message, false, true);
-      } else {
-        grayFailure = Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message));
+      } else if (kind == GrayFailure.Kind.HOST_UNREACHABLE) {
+        // The member of a node that can only send keeps failing and coming back.
+        finding = Finding.of(Diagnosis.AGENT_DOWN, message);
       }
     }
     // If the Lease cannot be read, the operator may be the one that is cut off. Its requests would
@@ -301,14 +299,40 @@ public final class NodeMonitor {
         node.node, node.address, snapshot, finding, grayFailure, evaluator, now);
   }
 
+  /**
+   * The pods of a dead node are silent too, so a failure counts only together with a sign of life.
+   */
+  private Optional<GrayFailure> grayFailureOf(
+      String name,
+      NodeSnapshot node,
+      PodNetworkMonitor.Result network,
+      NodeHealthEvaluator evaluator,
+      Instant now) {
+    if (evaluator.isKubeletHung(node)) {
+      var message =
+          "the agent of %s answers, but its kubelet has stopped reporting to the API server";
+      return Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(name)));
+    }
+    boolean isAlive =
+        (node.member() == MemberState.ALIVE && node.agentAnswers())
+            || podNetwork
+                .hostSilentFrom(name)
+                .filter(from -> now.isBefore(from) || evaluator.renewsSince(node, from))
+                .isPresent();
+    return Optional.ofNullable(network.failures().get(name)).filter(_ -> isAlive);
+  }
+
   /** A kubelet that only cannot reach the API server still answers at its port, and is not down. */
-  private boolean confirmHang(Observed node, int port, Instant now) {
+  private boolean isHangDown(Observed node, SerfHealingPolicySpec policy, Instant now) {
+    if (policy.grayFailures().hungKubelet() != GrayFailures.HungKubelet.NODE_DOWN) {
+      return false;
+    }
     var history = node.history;
     if (now.isAfter(history.nextKubeletCheck)) {
       history.nextKubeletCheck = now.plus(RECONNECT_INTERVAL);
       effects.checkKubelet(
           node.address,
-          port,
+          policy.evidence().probePort(),
           hangs -> history.lastKubeletHang = hangs ? clock.instant() : Instant.MIN);
     }
     return isRecent(history.lastKubeletHang, now);

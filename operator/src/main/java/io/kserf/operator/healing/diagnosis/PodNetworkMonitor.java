@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  *   <li>Agents take turns to probe a batch of canaries, so that every canary is probed within
  *       {@value #ROUNDS_PER_SWEEP} rounds, and every pair eventually. On average, an agent sends at
  *       most one probe per round, whatever the size of the cluster.
- *   <li>A miss starts an {@link Investigation} of the canary's node. If the agent misses its whole
- *       batch, its own node is investigated instead.
+ *   <li>A miss starts an {@link Investigation} of the canary's node. If the agent misses most of
+ *       its batch, only one of these nodes and its own node are investigated.
  *   <li>A node whose canaries have never answered is not investigated, because it may be starting,
  *       or may be isolated on purpose.
  *   <li>If more than one canary and more than a tenth of all are silent, or {@value
@@ -162,6 +162,11 @@ public final class PodNetworkMonitor {
   /** When a canary of this Node last answered; {@link Instant#MIN} if none has. */
   Instant lastAnswerOf(String uid) {
     return lastAnswers.getOrDefault(uid, Instant.MIN);
+  }
+
+  /** See {@link Investigation#hostSilentFrom}; empty if the node is not under investigation. */
+  Optional<Instant> hostSilentFrom(String node) {
+    return Optional.ofNullable(investigations.get(node)).map(it -> it.hostSilentFrom);
   }
 
   private void followCanaries() {
