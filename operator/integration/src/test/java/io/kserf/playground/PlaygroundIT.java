@@ -318,6 +318,8 @@ class PlaygroundIT {
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(9)
   void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAndHealedAfterwards() {
+    // The guide to events shares this failure, and expects its pods to stay on their nodes.
+    playground.shell("kubectl -n shop label pods --all kserf.io/interchangeable=false");
     playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "serfhealingpolicy.yaml"));
     playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "mode: Enforce"));
     playground.killComponent("kube-apiserver");

@@ -372,7 +372,11 @@ final class RpcSession implements AutoCloseable {
   private RpcAddressProbe probeAddresses(RpcRequest.ProbeAddresses request) {
     int limit = RpcRequest.ProbeAddresses.MAX_ADDRESSES;
     require(request.addresses().size() <= limit, "More than " + limit + " addresses");
-    return portProber.probe(request.addresses());
+    try {
+      return portProber.probe(request.addresses());
+    } catch (IllegalArgumentException e) {
+      throw new SerfException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   private RpcPortProbe probePort(RpcRequest.ProbePort request) {

@@ -75,7 +75,11 @@ class AdmissionIT {
   /** A rule that is tested only one way might reject everything, or nothing. */
   @Test
   void everyRuleOfTheCrdsRejectsAManifestAndAcceptsAnother() {
-    var rules = Rules.ofTheManifests();
+    // The elements of both lists of steps are generated from one class.
+    var rules =
+        Rules.ofTheManifests().stream()
+            .filter(rule -> !rule.path().startsWith("spec.grayFailures.steps[]"))
+            .toList();
     assertThat(rules).hasSizeGreaterThan(30);
 
     assertThat(rules)
