@@ -45,6 +45,7 @@ degrade() {
   case $2 in
     no-forwarding) forwarded=drop ;;
     no-new-pod-connections) forwarded='iifname != pods ct state new drop' ;;
+    firewall) forwarded='oifname pods tcp dport < 1024 drop' ;;
     light-loss) incoming='iifname eth0 numgen random mod 100 < 1 drop' ;;
     cut-from) known_node "${3-}" && incoming="$ip saddr { $(address_of "$3"), $(pod_network_of "$3") } drop" ;;
     packet-loss) incoming='iifname eth0 numgen random mod 100 < 40 drop' outgoing='oifname eth0 numgen random mod 100 < 40 drop' ;;

@@ -5,13 +5,12 @@ import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
+import io.kserf.operator.kubernetes.ContainerPorts;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.netty.util.NetUtil;
@@ -94,7 +93,7 @@ record SelectedPod(
         metadata.getUid(),
         Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
         canonical(ip),
-        port(pod, handler.http().port()),
+        ContainerPorts.resolve(handler.http().port(), containers(pod)),
         handler.configMaps().stream()
             .flatMap(name -> configProblem(pod, name).stream())
             .findFirst(),
@@ -118,20 +117,6 @@ record SelectedPod(
         pod.getSpec().getContainers().stream(),
         pod.getSpec().getInitContainers().stream()
             .filter(container -> "Always".equals(container.getRestartPolicy())));
-  }
-
-  private static Optional<Integer> port(Pod pod, IntOrString wanted) {
-    return Optional.ofNullable(wanted.getIntVal())
-        .or(
-            () ->
-                containers(pod)
-                    .flatMap(container -> container.getPorts().stream())
-                    .filter(
-                        port ->
-                            wanted.getStrVal().equals(port.getName())
-                                && "TCP".equals(port.getProtocol()))
-                    .map(ContainerPort::getContainerPort)
-                    .findFirst());
   }
 
   /** A kubelet refreshes only the volumes that are mounted as a whole. */

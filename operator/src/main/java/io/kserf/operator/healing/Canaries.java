@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
@@ -17,9 +18,12 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.connections.CanaryMain;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.healing.diagnosis.Canary;
+import io.kserf.operator.kubernetes.ContainerPorts;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.tenants.NodePods;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.time.Clock;
@@ -29,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The DaemonSet of one policy's canaries, which is maintained and listed in the background.
@@ -44,6 +49,15 @@ final class Canaries {
 
   private static final Fields FIELDS =
       Fields.of("spec.nodeName", "status.phase", "status.podIP", "status.hostIP");
+
+  private static final Fields FIELDS_OF_ANY_POD =
+      Fields.of(
+          "spec.nodeName",
+          "spec.hostNetwork",
+          "spec.containers.ports",
+          "spec.containers.readinessProbe.httpGet.port",
+          "status.phase",
+          "status.podIP");
 
   private final KubernetesClient client;
   private final BackgroundValue<Optional<String>> applied;
@@ -120,15 +134,43 @@ final class Canaries {
     return List.copyOf(canaries);
   }
 
+  /**
+   * Reads the addresses at which a node's pods can be probed. Ports that serve HTTP come first,
+   * because a firewall may block the canaries' port while applications work.
+   */
+  List<String> readPodAddresses(String node) {
+    var pods = StreamingClient.of(client, Pod.class, FIELDS_OF_ANY_POD);
+    return probeAddressesOf(UrgentRequests.send(() -> NodePods.list(node, pods)));
+  }
+
+  static List<String> probeAddressesOf(List<Pod> pods) {
+    return pods.stream()
+        .sorted(Comparator.comparing(pod -> readinessPortOf(pod).isEmpty()))
+        .flatMap(pod -> probeAddressOf(pod).stream())
+        .toList();
+  }
+
+  /** Only HTTP ports are used. Some databases lock out a host that connects without logging in. */
+  private static Optional<Integer> readinessPortOf(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .flatMap(
+            container ->
+                Optional.ofNullable(container.getReadinessProbe())
+                    .map(Probe::getHttpGet)
+                    .flatMap(get -> ContainerPorts.resolve(get.getPort(), Stream.of(container)))
+                    .stream())
+        .findFirst();
+  }
+
   /** Empty unless the pod runs in the pod network, and will keep its address. */
-  static Optional<String> probeAddressOf(Pod pod) {
+  private static Optional<String> probeAddressOf(Pod pod) {
     return Optional.ofNullable(pod.getStatus().getPodIP())
         .filter(
             _ ->
                 "Running".equals(pod.getStatus().getPhase())
                     && !pod.isMarkedForDeletion()
                     && !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
-        .map(ip -> withPort(ip, WatchedNode.POD_PROBE_PORT));
+        .map(ip -> withPort(ip, readinessPortOf(pod).orElse(WatchedNode.POD_PROBE_PORT)));
   }
 
   private static String withPort(String ip, int port) {

@@ -23,7 +23,6 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.fence.FenceExecutor;
 import io.kserf.operator.healing.fence.FencePreflight;
 import io.kserf.operator.healing.steps.DrainAnnouncer;
-import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.healing.traffic.DegradedConditions;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadiness;
@@ -178,14 +177,7 @@ final class PolicyEffects implements PolicyController.Effects {
 
   @Override
   public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
-    runner.perform(
-        () ->
-            Optional.of(
-                PodRequests.podsOn(node, client).stream()
-                    .flatMap(pod -> Canaries.probeAddressOf(pod).stream())
-                    .toList()),
-        _ -> Optional.empty(),
-        then);
+    runner.perform(() -> Optional.of(canaries.readPodAddresses(node)), _ -> Optional.empty(), then);
   }
 
   @Override

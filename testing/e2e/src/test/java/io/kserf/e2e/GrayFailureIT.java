@@ -23,7 +23,11 @@ final class GrayFailureIT {
   void aNodeThatForwardsNothingToItsPodsIsNamedAvoidedAndRelieved() throws InterruptedException {
     fleet.cluster.helper(); // Skips the test if its clients cannot run.
     var client = fleet.nodeOfLeadingOperator();
-    var withOperator = fleet.operators().stream().map(pod -> pod.getSpec().getNodeName()).toList();
+    var withOperator =
+        fleet.operators().stream()
+            .filter(pod -> !pod.isMarkedForDeletion())
+            .map(pod -> pod.getSpec().getNodeName())
+            .toList();
     var failing =
         fleet.nodes().stream()
             .filter(name -> !withOperator.contains(name))

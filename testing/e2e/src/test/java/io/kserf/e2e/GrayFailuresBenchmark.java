@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,6 +44,7 @@ final class GrayFailuresBenchmark {
     PACKET_LOSS,
     HUNG_KUBELET,
     ALL_NODES,
+    FIREWALL,
     IDLE,
     CHURN;
 
@@ -77,6 +79,7 @@ final class GrayFailuresBenchmark {
       case PACKET_LOSS -> compare(each, "packets to node-5");
       case HUNG_KUBELET -> compare(each, "agent of node-5 answers, but its kubelet");
       case ALL_NODES -> drill.measure(SAMPLE, this::breakAllNodes);
+      case FIREWALL -> drill.measure(SAMPLE, this::blockUnusedPorts);
       case IDLE -> compareIdleAgents();
       case CHURN -> drill.measure(SAMPLE, this::churn);
     }
@@ -126,6 +129,14 @@ final class GrayFailuresBenchmark {
     }
     assertThat(warningsSince(start)).singleElement().asString().startsWith("WidespreadFailure");
     assertThat(fleet.api.resources(SerfHealing.class).list().getItems()).isEmpty();
+  }
+
+  /** The node's canary falls silent, but its applications work. */
+  private void blockUnusedPorts() throws InterruptedException {
+    var start = Instant.now();
+    degrade(Case.FIREWALL, Optional.empty());
+    fleet.times.note("firewall", "warnings: " + warningsSince(start));
+    assertThat(warningsSince(start)).isEmpty();
   }
 
   private void degradeAll(String kind) {
@@ -193,14 +204,15 @@ final class GrayFailuresBenchmark {
             () -> saturateCpusUntil(end), task -> Thread.ofPlatform().daemon().start(task));
     int rounds = 0;
     for (; !load.isDone(); rounds++) {
-      fleet.cluster.command("up", "6");
-      namespaces.forEach(it -> fleet.api.resource(deny).inNamespace(it).create());
+      retry(() -> fleet.cluster.command("up", "6"));
+      namespaces.forEach(it -> retry(fleet.api.resource(deny).inNamespace(it)::serverSideApply));
       restart(Drill.NAMESPACE, "deployments");
-      namespaces.forEach(it -> fleet.api.resource(deny).inNamespace(it).delete());
+      namespaces.forEach(it -> retry(fleet.api.resource(deny).inNamespace(it)::delete));
       restart(Fleet.NAMESPACE, "daemonsets", "--selector=app.kubernetes.io/name=kserf-canary");
-      fleet.kubectl("drain", "node-6", "--ignore-daemonsets", "--delete-emptydir-data");
+      retry(
+          () -> fleet.kubectl("drain", "node-6", "--ignore-daemonsets", "--delete-emptydir-data"));
       fleet.cluster.command("node", "shutdown", "node-6");
-      fleet.kubectl("delete", "node/node-6");
+      retry(() -> fleet.kubectl("delete", "--ignore-not-found", "node/node-6"));
     }
     degradeAll("none");
     var warnings = warningsSince(start);
@@ -213,9 +225,15 @@ final class GrayFailuresBenchmark {
 
   private void restart(String namespace, String... objects) {
     for (var verb : List.of("restart", "status")) {
-      fleet.kubectl.run(
-          Stream.concat(Stream.of("-n", namespace, "rollout", verb), Stream.of(objects)).toList());
+      var words =
+          Stream.concat(Stream.of("-n", namespace, "rollout", verb), Stream.of(objects)).toList();
+      retry(() -> fleet.kubectl.run(words));
     }
+  }
+
+  /** The overloaded control plane fails some requests. */
+  private static void retry(ThrowingRunnable request) {
+    await().atMost(Duration.ofMinutes(10)).ignoreExceptions().untilAsserted(request);
   }
 
   private static void saturateCpusUntil(Instant end) {

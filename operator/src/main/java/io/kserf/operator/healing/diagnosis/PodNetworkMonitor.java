@@ -97,7 +97,8 @@ public final class PodNetworkMonitor {
     void probeFrom(String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then);
 
     /**
-     * Reads the addresses of a node's running pods, in the form of {@link Canary#address}.
+     * Reads the addresses of a node's running pods, each with a port. The most telling ones come
+     * first.
      *
      * @param then gets an empty value if the request has failed
      */
