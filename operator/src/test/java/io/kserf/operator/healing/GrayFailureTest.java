@@ -124,6 +124,28 @@ class GrayFailureTest {
   }
 
   @Test
+  void lossOnSomePathsDoesNotDegradeTheNode() {
+    var random = new SplittableRandom(1);
+    world.podNetwork.drops =
+        (from, to) -> (from + to).matches("n[123]n5/.*") && random.nextDouble() < 0.64;
+
+    world.runFor(120);
+
+    assertThat(hasCondition("n5")).isFalse();
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
+  void twoObserversAreTooFewToBlameOneOfFiveNodes() {
+    world.podNetwork.drops = (from, to) -> from.matches("n[13]") || to.startsWith("n5/");
+
+    world.runFor(60);
+
+    assertThat(hasCondition("n5")).isFalse();
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
   void anAnsweringPodOutweighsASilentCanary() {
     drop("n5/canary");
     assertNothingIsNamedFor(30);
