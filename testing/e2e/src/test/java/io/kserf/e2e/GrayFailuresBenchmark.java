@@ -12,8 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
@@ -199,11 +197,11 @@ final class GrayFailuresBenchmark {
     var deny = new KubernetesSerialization().unmarshal("---\n" + DEFAULT_DENY, NetworkPolicy.class);
     var namespaces = List.of(Drill.NAMESPACE, Fleet.NAMESPACE);
     degradeAll("light-loss");
-    var load =
-        CompletableFuture.runAsync(
-            () -> saturateCpusUntil(end), task -> Thread.ofPlatform().daemon().start(task));
+    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+      Thread.ofPlatform().daemon().start(() -> spinUntil(end));
+    }
     int rounds = 0;
-    for (; !load.isDone(); rounds++) {
+    for (; Instant.now().isBefore(end); rounds++) {
       retry(() -> fleet.cluster.command("up", "6"));
       namespaces.forEach(it -> retry(fleet.api.resource(deny).inNamespace(it)::serverSideApply));
       restart(Drill.NAMESPACE, "deployments");
@@ -231,19 +229,14 @@ final class GrayFailuresBenchmark {
     }
   }
 
-  /** The overloaded control plane fails some requests. */
+  /** The overloaded control plane may fail some requests. */
   private static void retry(ThrowingRunnable request) {
     await().atMost(Duration.ofMinutes(10)).ignoreExceptions().untilAsserted(request);
   }
 
-  private static void saturateCpusUntil(Instant end) {
-    IntStream.range(0, Runtime.getRuntime().availableProcessors())
-        .parallel()
-        .forEach(
-            _ -> {
-              while (Instant.now().isBefore(end)) {
-                Thread.onSpinWait();
-              }
-            });
+  private static void spinUntil(Instant end) {
+    while (Instant.now().isBefore(end)) {
+      Thread.onSpinWait();
+    }
   }
 }
