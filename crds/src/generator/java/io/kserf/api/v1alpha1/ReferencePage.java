@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Generates the page of all custom resources from the CRDs. */
 final class ReferencePage {
   /** Fields that occur in many types, and whose own fields are not listed. */
-  private static final Set<String> NOT_EXPANDED = Set.of("conditions");
+  private static final Set<String> NOT_EXPANDED = Set.of("grayFailures.steps", "conditions");
 
   private static final Path EXAMPLE =
       Path.of("../operator/integration/src/test/java/io/kserf/operator/api/JavaClientIT.java");
@@ -147,7 +147,7 @@ final class ReferencePage {
         .forEach(
             (name, field) -> {
               row(prefix + name + (required.contains(name) ? " *" : ""), field);
-              if (!NOT_EXPANDED.contains(name)) {
+              if (!NOT_EXPANDED.contains(name) && !NOT_EXPANDED.contains(prefix + name)) {
                 fields(prefix + name + (field.getItems() == null ? "." : "[]."), inner(field));
               }
             });
