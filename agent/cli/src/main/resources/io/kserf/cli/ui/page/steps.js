@@ -5,6 +5,7 @@ const ACTIONS = {
   taint: ({effect = 'NoSchedule'}) => [`taint ${effect}`, `tainting ${effect}`, `tainted ${effect}`],
   cordon: () => ['cordon', 'cordoning', 'cordoned'],
   event: ({name}) => [`send event ${name}`, `sending event ${name}`, `event ${name} sent`],
+  replacePods: () => ['replace pods', 'replacing pods', 'replacements requested'],
   evict: () => ['evict pods', 'evicting pods', 'pods evicted'],
   job: () => ['run a Job', 'running a Job', 'Job completed'],
   webhook: () => ['call a webhook', 'calling a webhook', 'webhook called'],
