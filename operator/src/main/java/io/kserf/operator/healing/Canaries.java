@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  */
 final class Canaries {
   private static final String NAME = "kserf-canary";
+  private static final String NAME_LABEL = "app.kubernetes.io/name";
   private static final Duration APPLY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LIST_INTERVAL = Duration.ofSeconds(5);
 
@@ -52,6 +53,7 @@ final class Canaries {
 
   private static final Fields FIELDS_OF_ANY_POD =
       Fields.of(
+          "metadata.labels." + NAME_LABEL,
           "spec.nodeName",
           "spec.hostNetwork",
           "spec.containers.ports",
@@ -152,6 +154,10 @@ final class Canaries {
 
   /** Only HTTP ports are used. Some databases lock out a host that connects without logging in. */
   private static Optional<Integer> readinessPortOf(Pod pod) {
+    // A canary is recognized by its address, which an injected sidecar must not change.
+    if (NAME.equals(pod.getMetadata().getLabels().get(NAME_LABEL))) {
+      return Optional.empty();
+    }
     return pod.getSpec().getContainers().stream()
         .flatMap(
             container ->
@@ -196,8 +202,7 @@ final class Canaries {
    * would preempt other pods.
    */
   private static DaemonSet daemonSet(SerfHealingPolicy policy, PodSpec agents) {
-    var labels =
-        Map.of("app.kubernetes.io/name", NAME, ResourceNames.INSTANCE_LABEL, nameOf(policy));
+    var labels = Map.of(NAME_LABEL, NAME, ResourceNames.INSTANCE_LABEL, nameOf(policy));
     var agent = agents.getContainers().getFirst();
     var container =
         new ContainerBuilder()

@@ -23,6 +23,14 @@ class CanariesTest {
         .containsExactly("10.0.0.3:8080", "[fd00::4]:80", "10.0.0.1:9", "10.0.0.2:9");
   }
 
+  @Test
+  void aCanaryKeepsItsPortIfASidecarIsInjected() {
+    var canary = pod("10.0.0.1", "{}, {readinessProbe: {httpGet: {port: 15021}}}");
+    canary.getMetadata().getLabels().put("app.kubernetes.io/name", "kserf-canary");
+
+    assertThat(Canaries.probeAddressesOf(List.of(canary))).containsExactly("10.0.0.1:9");
+  }
+
   private static Pod pod(String ip, String container) {
     var yaml = "metadata: {}\nspec: {containers: [%s]}\nstatus: {phase: Running, podIP: '%s'}";
     return new KubernetesSerialization().unmarshal(yaml.formatted(container, ip), Pod.class);
