@@ -18,12 +18,11 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.connections.CanaryMain;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.healing.diagnosis.Canary;
+import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.ContainerPorts;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
-import io.kserf.operator.kubernetes.tenants.NodePods;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.time.Clock;
@@ -142,7 +141,7 @@ final class Canaries {
    */
   List<String> readPodAddresses(String node) {
     var pods = StreamingClient.of(client, Pod.class, FIELDS_OF_ANY_POD);
-    return probeAddressesOf(UrgentRequests.send(() -> NodePods.list(node, pods)));
+    return probeAddressesOf(PodRequests.podsOn(node, pods));
   }
 
   static List<String> probeAddressesOf(List<Pod> pods) {

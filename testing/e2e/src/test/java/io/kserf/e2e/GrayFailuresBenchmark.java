@@ -133,8 +133,9 @@ final class GrayFailuresBenchmark {
   private void blockUnusedPorts() throws InterruptedException {
     var start = Instant.now();
     degrade(Case.FIREWALL, Optional.empty());
-    fleet.times.note("firewall", "warnings: " + warningsSince(start));
-    assertThat(warningsSince(start)).isEmpty();
+    var warnings = warningsSince(start);
+    fleet.times.note("firewall", "warnings: " + warnings);
+    assertThat(warnings).isEmpty();
   }
 
   private void degradeAll(String kind) {

@@ -12,7 +12,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
-import io.kserf.operator.kubernetes.tenants.NodePods;
 import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
@@ -255,7 +254,7 @@ final class PodReplacementExecutor implements StepExecutor {
   }
 
   private List<Pod> podsOf(StepRequest request) {
-    return UrgentRequests.send(() -> NodePods.list(request.node(), pods));
+    return PodRequests.podsOn(request.node(), pods);
   }
 
   private <T extends HasMetadata> Optional<T> ownerOf(HasMetadata object, Class<T> kind) {

@@ -63,7 +63,12 @@ public final class PodRequests {
 
   /** Lists the pods of a node as they are now, not from a cache. */
   public static List<Pod> podsOn(String node, KubernetesClient client) {
-    return UrgentRequests.send(() -> NodePods.list(node, pods(client)));
+    return podsOn(node, pods(client));
+  }
+
+  /** Lists a node's pods in an urgent request, with the fields that {@code pods} selects. */
+  public static List<Pod> podsOn(String node, StreamingClient<Pod> pods) {
+    return UrgentRequests.send(() -> NodePods.list(node, pods));
   }
 
   /** Applies a strategic merge patch to the status of a pod. The patch must be safe to repeat. */

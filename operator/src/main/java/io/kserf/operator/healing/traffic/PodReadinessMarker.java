@@ -11,7 +11,6 @@ import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
-import io.kserf.operator.kubernetes.tenants.NodePods;
 import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -84,8 +83,7 @@ public final class PodReadinessMarker {
   /** Does what {@link PodReadiness.Writer} describes, and blocks meanwhile. */
   public List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
     try {
-      var pods =
-          UrgentRequests.send(() -> NodePods.list(node, PodRequests.pods(client).fromCache()));
+      var pods = PodRequests.podsOn(node, PodRequests.pods(client).fromCache());
       boolean keepsLast =
           scope == PodReadiness.Scope.SPARE || scope == PodReadiness.Scope.STILL_SPARE;
       var changes =
