@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       silent rounds.
  *   <li>Connections to a node whose member has failed are reset after {@value #ROUNDS_TO_RESET}
  *       silent rounds.
- *   <li>A node that the operator lists as degraded is avoided after {@value
- *       #ROUNDS_TO_AVOID_DEGRADED} rounds in which its pods are silent, whatever its member's
- *       state. Its connections are never reset, and each request of the operator renews its rules.
+ *   <li>A node that the operator lists as degraded gets no rules, whatever its member's state.
+ *       After {@value #ROUNDS_TO_AVOID} rounds in which its pods are silent, it is passed to the
+ *       {@link Rebalancer}.
  *   <li>Ranges that the operator adds meanwhile get no rule until they have been silent for {@value
  *       #ROUNDS_FOR_NEW_RANGES} rounds. A range that contains another node's address is ignored.
  *   <li>Nothing is done while more members are lost than alive, because this node may be cut off.
@@ -57,9 +56,6 @@ final class ResetController implements SyncServer.Receiver {
 
   /** Two rounds of probes span 0.5 s. */
   private static final int ROUNDS_TO_AVOID = 2;
-
-  /** Four rounds include repeated SYNs, so a pod that only loses packets rarely stays silent. */
-  private static final int ROUNDS_TO_AVOID_DEGRADED = 4;
 
   /**
    * Seven rounds span 3 s, the same silence as the operator requires for a diagnosis of NodeDown.
@@ -89,6 +85,7 @@ final class ResetController implements SyncServer.Receiver {
   private static final int WITNESSES = 3;
 
   private final DataPath dataPath;
+  private final Rebalancer rebalancer;
   private final Prober prober;
   private final InstantSource clock;
   private final RandomGenerator random;
@@ -123,6 +120,7 @@ final class ResetController implements SyncServer.Receiver {
 
   private enum Phase {
     PROBING,
+    REBALANCING,
     AVOIDING,
     RESETTING,
     EXPIRED
@@ -143,7 +141,6 @@ final class ResetController implements SyncServer.Receiver {
     Instant recheckAt = Instant.MIN;
     Instant sweepAt = Instant.MAX;
     int sweeps;
-    @Nullable Set<Integer> established;
     final Set<Integer> counted = new HashSet<>();
 
     Incident(WatchedNode listed, WatchedNode probed) {
@@ -176,6 +173,7 @@ final class ResetController implements SyncServer.Receiver {
     this.clock = clock;
     this.random = random;
     this.log = log;
+    rebalancer = new Rebalancer(dataPath, clock);
   }
 
   @Override
@@ -249,6 +247,7 @@ final class ResetController implements SyncServer.Receiver {
       rules = wanted;
     }
     sweep(now);
+    rebalancer.tick(nodesIn(Phase.REBALANCING));
     if (!now.isBefore(nextProbeAt)) {
       probe(now);
     }
@@ -262,13 +261,12 @@ final class ResetController implements SyncServer.Receiver {
   }
 
   private void updateIncidents(Instant now) {
-    boolean isListRecent = now.isBefore(syncedAt.plus(RULE_LIFETIME));
     var lost = new HashMap<String, WatchedNode>();
     members.forEach(
         (name, member) -> {
           if (watched.get(name) instanceof WatchedNode node
               && !node.isSpared()
-              && (node.isDegraded() ? isListRecent : member.state() != State.ALIVE)) {
+              && (node.isDegraded() || member.state() != State.ALIVE)) {
             lost.put(name, node);
           }
         });
@@ -317,7 +315,7 @@ final class ResetController implements SyncServer.Receiver {
             && member.state() == State.FAILED;
     Phase phase;
     if (incident.node.isDegraded()) {
-      phase = incident.silentRounds >= ROUNDS_TO_AVOID_DEGRADED ? Phase.AVOIDING : Phase.PROBING;
+      phase = incident.silentRounds >= ROUNDS_TO_AVOID ? Phase.REBALANCING : Phase.PROBING;
     } else if (!now.isBefore(incident.expiresAt)) {
       phase = Phase.EXPIRED;
     } else if (hasFailed && incident.silentRounds >= ROUNDS_TO_RESET) {
@@ -349,6 +347,8 @@ final class ResetController implements SyncServer.Receiver {
     } else if (hadRules) {
       incident.expiresAt = phase == Phase.EXPIRED ? incident.expiresAt : Instant.MAX;
       report(incident, "the rules for node %s are removed", name);
+    } else if (phase == Phase.REBALANCING) {
+      report(incident, "rebalancing the connections that the pods of node %s do not answer", name);
     }
   }
 
@@ -362,9 +362,7 @@ final class ResetController implements SyncServer.Receiver {
     var connections = connectionsTo(due);
     for (var incident : due) {
       var own =
-          connections.stream()
-              .filter(connection -> connection.leadsTo(incident.node) && !connection.isFinished())
-              .toList();
+          connections.stream().filter(connection -> connection.leadsTo(incident.node)).toList();
       boolean resets = incident.phase == Phase.RESETTING;
       boolean isEnforced = incident.node.isEnforced();
       int count = 0;
@@ -389,11 +387,7 @@ final class ResetController implements SyncServer.Receiver {
     return dataPath.connections(
         connection ->
             connection.server().port() != WatchedNode.POD_PROBE_PORT
-                && some.stream()
-                    .anyMatch(
-                        incident ->
-                            connection.leadsTo(incident.probed)
-                                && (incident.node.isDegraded() || !connection.isFinished())));
+                && some.stream().anyMatch(incident -> connection.leadsTo(incident.probed)));
   }
 
   /** Probes the lost nodes, and then the witnesses. */
@@ -435,10 +429,7 @@ final class ResetController implements SyncServer.Receiver {
   private void samplePods(List<Incident> some) {
     var connections = some.isEmpty() ? List.<Connection>of() : connectionsTo(some);
     for (var incident : some) {
-      incident.needsSample = incident.node.isDegraded() && incident.phase == Phase.PROBING;
-      if (incident.node.isDegraded()) {
-        watchForNewConnections(incident, connections);
-      }
+      incident.needsSample = false;
       incident.sampledPods =
           incident.probed.sample(
               connections.stream()
@@ -447,22 +438,6 @@ final class ResetController implements SyncServer.Receiver {
                   .distinct()
                   .toList());
     }
-  }
-
-  /**
-   * A firewall may block probes from hosts, but not the clients. A new connection then counts as an
-   * answer.
-   */
-  private void watchForNewConnections(Incident incident, List<Connection> connections) {
-    var established =
-        connections.stream()
-            .filter(it -> it.leadsTo(incident.probed) && (it.isOpen() || it.isFinished()))
-            .map(Connection::id)
-            .collect(Collectors.toSet());
-    if (incident.established != null && !incident.established.containsAll(established)) {
-      onAnswer(incident, incident.node.probes().getFirst());
-    }
-    incident.established = established;
   }
 
   private synchronized void onAnswer(Incident incident, Address address) {

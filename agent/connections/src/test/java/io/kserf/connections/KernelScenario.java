@@ -123,9 +123,9 @@ final class KernelScenario {
             .formatted(family, deadPod));
 
     netfilter.setRules(List.of(node), List.of());
-    netfilter
-        .connections(it -> it.leadsTo(node) && it.isConnecting() && it.isTranslated())
-        .forEach(netfilter::rebalance);
+    var unanswered = netfilter.unansweredConnections(_ -> true);
+    assertThat(unanswered).hasSize(1);
+    netfilter.rebalance(unanswered.getFirst());
     // The Service chooses the dead pod once more, and that SYN is dropped without leaving an entry.
     assertThat(balanced.get().isConnected()).isTrue();
     assertThat(netfilter.connections(it -> it.leadsTo(node) && it.isOpen())).hasSize(4);

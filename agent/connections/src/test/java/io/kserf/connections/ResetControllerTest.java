@@ -62,6 +62,11 @@ class ResetControllerTest {
     }
 
     @Override
+    public List<Connection> unansweredConnections(Predicate<Connection> filter) {
+      return connections(filter.and(Connection::isConnecting).and(Connection::isTranslated));
+    }
+
+    @Override
     public void rebalance(Connection connection) {
       rebalanced.add(connection.id());
       open.remove(connection);
@@ -447,46 +452,68 @@ class ResetControllerTest {
   private static final WatchedNode DEGRADED =
       new WatchedNode("n2", List.of(CANARY), NODE.pods(), true, true);
 
+  private void degrade(boolean isEnforced) {
+    silent.addAll(List.of(CANARY.host(), POD.host()));
+    sync(isEnforced, DEGRADED);
+    run(5);
+  }
+
   @Test
-  void aDegradedNodeIsAvoidedOnlyWhileNoneOfItsPodsAnswersThisNode() {
-    sync(true, DEGRADED);
-    silent.add(CANARY.host());
-    run(20);
+  void connectionsThatADegradedNodeDoesNotAnswerAreRebalancedBeforeTheirSecondSyn() {
+    degrade(true);
+    connect(2, Address.parse("10.244.3.5:80"), true, true);
+    for (int id = 3; id < 11; id++) {
+      connect(id, POD, true, true);
+      run(0.95);
+      assertThat(kernel.open).extracting(Connection::id).containsExactly(1, 2);
+    }
+  }
+
+  @Test
+  void aFirewallThatDropsOnlyProbesCostsInfrequentClientsNothing() {
+    degrade(true);
+    for (int id = 2; id < 10; id++) {
+      run(30);
+      connect(id, POD, true, true);
+      run(0.35);
+      kernel.open.removeIf(Connection::isConnecting);
+    }
     assertThat(kernel.hadRules).isFalse();
+    assertThat(kernel.rebalanced).isEmpty();
+  }
+
+  @Test
+  void connectionsAreRebalancedOnlyInModeEnforceAndWhileNoPodAnswersThisNode() {
+    connect(2, POD, true, true);
+    degrade(false);
+    silent.remove(POD.host());
+    sync(true, DEGRADED);
+    run(20);
+    assertThat(kernel.rebalanced).isEmpty();
 
     silent.add(POD.host());
     run(15);
-    assertThat(kernel.avoided).containsExactly(DEGRADED);
-
-    silent.remove(CANARY.host());
-    run(0.6);
-    assertThat(kernel.avoided).isEmpty();
+    assertThat(kernel.rebalanced).containsExactly(2);
   }
 
   @Test
-  void aDegradedNodeKeepsItsConnectionsAndIsAvoidedWhileTheOperatorRenewsItsEntry() {
+  void aDegradedNodeKeepsItsConnectionsAlthoughItsMemberHasFailed() {
     cutPower(2);
-    silent.add(CANARY.host());
     gossip(2, State.FAILED);
-    for (int i = 0; i < 3; i++) {
-      sync(true, DEGRADED);
-      run(100);
-    }
-    assertThat(kernel.avoided).containsExactly(DEGRADED);
-    assertThat(kernel.reset).isEmpty();
-
-    run(21);
-    assertThat(kernel.avoided).isEmpty();
+    degrade(true);
+    run(300);
+    connect(2, POD, true, true);
+    run(1);
+    assertThat(kernel.open).singleElement().matches(Connection::isOpen);
+    assertThat(kernel.hadRules).isFalse();
   }
 
   @Test
-  void aDegradedNodeIsNotAvoidedWhileClientsConnectToIt() {
-    silent.addAll(List.of(CANARY.host(), POD.host()));
-    sync(true, DEGRADED);
-    for (int id = 2; id < 40; id++) {
-      run(1);
-      connect(id, POD, true, false);
-    }
-    assertThat(kernel.hadRules).isFalse();
+  void slowListingsOfUnansweredConnectionsAreRepeatedLessOften() {
+    degrade(true);
+    var start = now;
+    kernel.onListing = () -> now = now.plusMillis(100);
+    run(10);
+    assertThat(now).isBetween(start.plusMillis(10_900), start.plusMillis(11_100));
   }
 }

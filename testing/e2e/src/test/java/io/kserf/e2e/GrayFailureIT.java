@@ -75,7 +75,7 @@ final class GrayFailureIT {
                     .pods()
                     .resource(pod)
                     .getLog()
-                    .contains("new connections avoid node " + node));
+                    .contains("rebalancing the connections that the pods of node " + node));
   }
 
   private boolean hasReplacementOutside(String node) {

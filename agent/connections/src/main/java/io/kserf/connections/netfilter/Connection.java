@@ -26,9 +26,6 @@ public record Connection(
     /** The server has not answered the SYN yet. */
     CONNECTING,
     OPEN,
-
-    /** Both sides have closed the connection in order. */
-    FINISHED,
     /**
      * The connection was reset. Its entry remains for 10 s, and a new connection from the same port
      * would inherit its server.
@@ -38,10 +35,6 @@ public record Connection(
 
   public boolean isConnecting() {
     return state == State.CONNECTING;
-  }
-
-  public boolean isFinished() {
-    return state == State.FINISHED;
   }
 
   public boolean isOpen() {

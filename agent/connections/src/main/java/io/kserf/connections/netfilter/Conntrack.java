@@ -18,6 +18,7 @@ final class Conntrack implements AutoCloseable {
   static final byte TCP = 6;
 
   // Bits of an entry's status.
+  private static final int SEEN_REPLY = 0x2;
   static final int CONFIRMED = 0x8;
   static final int DNAT = 0x20;
 
@@ -30,6 +31,7 @@ final class Conntrack implements AutoCloseable {
   private static final int PROTOINFO = 4;
   private static final int ID = 12;
   private static final int ZONE = 18;
+  private static final int STATUS_MASK = 26;
   private static final int PROTOINFO_TCP = 1;
   private static final int TCP_STATE = 1;
   private static final int TUPLE_IP = 1;
@@ -46,10 +48,25 @@ final class Conntrack implements AutoCloseable {
 
   /** Lists the TCP connections of both address families that match a filter. */
   List<Connection> list(Predicate<Connection> filter) {
+    return dump(filter);
+  }
+
+  /**
+   * Since Linux 5.15, the kernel skips all other entries. Older kernels ignore the status in the
+   * request.
+   */
+  List<Connection> listUnanswered(Predicate<Connection> filter) {
+    return dump(
+        it -> it.isConnecting() && it.isTranslated() && filter.test(it),
+        Netlink.number(STATUS, DNAT),
+        Netlink.number(STATUS_MASK, DNAT | SEEN_REPLY));
+  }
+
+  private List<Connection> dump(Predicate<Connection> filter, byte[]... attributes) {
     var connections = new ArrayList<Connection>();
     netlink.request(
         "listing tracked connections",
-        Netlink.message(GET, Netlink.DUMP, 0, 0),
+        Netlink.message(GET, Netlink.DUMP, 0, 0, attributes),
         entry -> decode(entry).filter(filter).ifPresent(connections::add));
     return connections;
   }
@@ -58,7 +75,7 @@ final class Conntrack implements AutoCloseable {
     var state = find(entry, PROTOINFO, PROTOINFO_TCP, TCP_STATE);
     // Entries in other zones belong to Open vSwitch or a service mesh, and our packets would miss
     // them.
-    if (!state.hasRemaining() || find(entry, ZONE).hasRemaining()) {
+    if (!state.hasRemaining() || state.get(0) == TIME_WAIT || find(entry, ZONE).hasRemaining()) {
       return Optional.empty();
     }
     var reply = find(entry, TUPLE_REPLY);
@@ -70,7 +87,6 @@ final class Conntrack implements AutoCloseable {
             (find(entry, STATUS).getInt(0) & DNAT) != 0,
             switch (state.get(0)) {
               case SYN_SENT -> Connection.State.CONNECTING;
-              case TIME_WAIT -> Connection.State.FINISHED;
               case CLOSE -> Connection.State.CLOSED;
               default -> Connection.State.OPEN;
             },

@@ -17,6 +17,9 @@ public interface DataPath {
   /** Lists the connections that match a filter. */
   List<Connection> connections(Predicate<Connection> filter);
 
+  /** Lists the matching connections through a Service whose SYN has had no answer. */
+  List<Connection> unansweredConnections(Predicate<Connection> filter);
+
   /** Forgets which pod a Service chose, so that the client's next SYN may go to another pod. */
   void rebalance(Connection connection);
 

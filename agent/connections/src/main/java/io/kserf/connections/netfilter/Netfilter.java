@@ -48,6 +48,11 @@ public final class Netfilter implements DataPath, AutoCloseable {
   }
 
   @Override
+  public List<Connection> unansweredConnections(Predicate<Connection> filter) {
+    return conntrack.listUnanswered(filter);
+  }
+
+  @Override
   public void rebalance(Connection connection) {
     conntrack.delete(connection);
   }
