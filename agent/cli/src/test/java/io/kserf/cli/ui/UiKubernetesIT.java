@@ -252,6 +252,8 @@ class UiKubernetesIT {
           awaitVerdict(browser, "22 of 23 members alive");
           assertThat(Browser.texts(browser, "#verdict li").getLast())
               .startsWith("web15 in zone a suspected by the operator — ");
+          assertThat(Browser.texts(browser, ".incident[data-status=warning] summary"))
+              .anyMatch(text -> text.contains("web15"));
         });
   }
 

@@ -136,7 +136,7 @@ function nodeIncident({member, zone, healing, pending, markedIn, action}) {
     title: name,
     place: zone?.title,
     size: 1,
-    status,
+    status: status === 'alive' && (isDegraded || isStale) ? 'warning' : status,
     state: isDegraded ? 'degraded' : isStale ? 'suspected by the operator' : STATES[status] ?? 'not a member',
     since: isStale || isDegraded ? undefined : since ?? (status === 'failed' ? parseTime(healing?.spec.failureTime) : undefined),
     isHealing: Boolean(healing),
