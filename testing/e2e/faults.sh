@@ -23,6 +23,18 @@ pause_node() { switch_link "$1" down && set_frozen "$1" 1; }
 
 resume_node() { set_frozen "$1" 0 && switch_link "$1" up; }
 
+# interrupt NODE link|pause SECONDS: the program that ends the fault starts in advance. It would start late while replacement pods keep the
+# machine busy, and the fault would then last longer with Kserf than without.
+interrupt() {
+  [[ $3 =~ ^[0-9]+$ ]] || wrong_usage "'$3' is not a number of seconds"
+  case $2 in
+    link) switch_link "$1" down ;;
+    pause) pause_node "$1" ;;
+    *) wrong_usage "the usage is: interrupt NAME link|pause SECONDS" ;;
+  esac
+  { sleep "$3" && echo "link set $1 up" && set_frozen "$1" 0; } | on_network_of switch ip -batch -
+}
+
 # Shuts down as systemd does if the kubelet does not delay it: the kubelet stops first, so Kubernetes learns nothing about the pods.
 shut_down_node() {
   local containers
@@ -46,6 +58,7 @@ degrade() {
     no-forwarding) forwarded=drop ;;
     no-new-pod-connections) forwarded='iifname != pods ct state new drop' ;;
     firewall) forwarded='oifname pods tcp dport < 1024 drop' ;;
+    host-firewall) forwarded="oifname pods $ip saddr { $(for node in $(node_names); do printf '%s,' "$(address_of "$node")"; done) } ct state new drop" ;;
     light-loss) incoming='iifname eth0 numgen random mod 100 < 1 drop' ;;
     cut-from) known_node "${3-}" && incoming="$ip saddr { $(address_of "$3"), $(pod_network_of "$3") } drop" ;;
     packet-loss) incoming='iifname eth0 numgen random mod 100 < 40 drop' outgoing='oifname eth0 numgen random mod 100 < 40 drop' ;;

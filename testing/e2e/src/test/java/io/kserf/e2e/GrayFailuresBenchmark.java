@@ -43,6 +43,7 @@ final class GrayFailuresBenchmark {
     HUNG_KUBELET,
     ALL_NODES,
     FIREWALL,
+    HOST_FIREWALL,
     IDLE,
     CHURN;
 
@@ -78,6 +79,7 @@ final class GrayFailuresBenchmark {
       case HUNG_KUBELET -> compare(each, "agent of node-5 answers, but its kubelet");
       case ALL_NODES -> drill.measure(SAMPLE, this::breakAllNodes);
       case FIREWALL -> drill.measure(SAMPLE, this::blockUnusedPorts);
+      case HOST_FIREWALL -> blockAllProbes();
       case IDLE -> compareIdleAgents();
       case CHURN -> drill.measure(SAMPLE, this::churn);
     }
@@ -136,6 +138,15 @@ final class GrayFailuresBenchmark {
     var warnings = warningsSince(start);
     fleet.times.note("firewall", "warnings: " + warnings);
     assertThat(warnings).isEmpty();
+  }
+
+  /** The node looks degraded, but its applications work, and must lose nothing. */
+  private void blockAllProbes() throws InterruptedException {
+    var losses =
+        drill.measure(
+            SAMPLE, () -> degrade(Case.HOST_FIREWALL, Optional.of("none reaches its pods")));
+    fleet.times.note("host-firewall", losses.toString());
+    assertThat(losses.values()).allMatch(it -> it.failed() == 0);
   }
 
   private void degradeAll(String kind) {

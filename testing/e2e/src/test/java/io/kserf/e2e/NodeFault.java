@@ -18,7 +18,7 @@ enum NodeFault {
   LINK_10S("link down for 10 s", linkOutages(1, 10)),
   LINK_20S("link down for 20 s", linkOutages(1, 20)),
   FLAPPING("link down for 5 s, three times", linkOutages(3, 5)),
-  PAUSE("machine paused for 15 s", "node pause FAILING", "15", "node resume FAILING", "20"),
+  PAUSE("machine paused for 15 s", "interrupt FAILING pause 15", "20"),
   TWO_NODES(
       "two nodes cut off for 95 s",
       "link FAILING down",
@@ -53,7 +53,7 @@ enum NodeFault {
   }
 
   private static String[] linkOutages(int times, int seconds) {
-    var outage = "link FAILING down;%d;link FAILING up;10;".formatted(seconds);
+    var outage = "interrupt FAILING link %d;10;".formatted(seconds);
     return (outage.repeat(times) + "10").split(";", -1);
   }
 
