@@ -236,7 +236,8 @@ class AgentConfigTest {
     String file = file("c.json", "{\"rpc_auth\": 12345, \"encrypt_key\": [12345]}");
     assertThatThrownBy(() -> read("-config-file", file))
         .hasMessageContaining("'rpc_auth' expected type 'string', got unconvertible type 'float64'")
-        .hasMessageNotContaining("12345");
+        // The name of the temporary directory has random digits.
+        .satisfies(e -> assertThat(e.getMessage().replace(file, "")).doesNotContain("12345"));
   }
 
   @Test
