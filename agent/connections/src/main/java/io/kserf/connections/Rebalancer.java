@@ -21,7 +21,7 @@ final class Rebalancer {
   private static final Duration INTERVAL = Duration.ofMillis(400);
 
   /** The pause after a listing is at least this multiple of its duration, to limit CPU time. */
-  private static final int PAUSE_FACTOR = 10;
+  private static final int PAUSE_FACTOR = 4;
 
   /** A listing also seems slow if the process was stalled, which must not stop the next ones. */
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);

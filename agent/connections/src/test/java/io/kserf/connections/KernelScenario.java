@@ -128,6 +128,7 @@ final class KernelScenario {
     netfilter.rebalance(unanswered.getFirst());
     // The Service chooses the dead pod once more, and that SYN is dropped without leaving an entry.
     assertThat(balanced.get().isConnected()).isTrue();
+    netfilter.connections(Connection::isOpen).forEach(netfilter::rebalance);
     assertThat(netfilter.connections(it -> it.leadsTo(node) && it.isOpen())).hasSize(4);
 
     netfilter.setRules(List.of(node), List.of(node));

@@ -512,8 +512,8 @@ class ResetControllerTest {
   void slowListingsOfUnansweredConnectionsAreRepeatedLessOften() {
     degrade(true);
     var start = now;
-    kernel.onListing = () -> now = now.plusMillis(100);
+    kernel.onListing = () -> now = now.plusMillis(250);
     run(10);
-    assertThat(now).isBetween(start.plusMillis(10_900), start.plusMillis(11_100));
+    assertThat(now).isBetween(start.plusMillis(12_250), start.plusMillis(12_750));
   }
 }

@@ -146,7 +146,7 @@ final class GrayFailuresBenchmark {
         drill.measure(
             SAMPLE, () -> degrade(Case.HOST_FIREWALL, Optional.of("none reaches its pods")));
     fleet.times.note("host-firewall", losses.toString());
-    assertThat(losses.values()).allMatch(it -> it.failed() == 0);
+    assertThat(losses.values()).allMatch(it -> it.failed() == 0 && it.slow() == 0);
   }
 
   private void degradeAll(String kind) {

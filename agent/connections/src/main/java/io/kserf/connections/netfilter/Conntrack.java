@@ -103,24 +103,36 @@ final class Conntrack implements AutoCloseable {
         find(tuple, TUPLE_PROTO, SOURCE_PORT + side).getChar(0));
   }
 
-  /** Deletes an entry, unless it has expired or been replaced. */
-  void delete(Connection connection) {
-    int family = connection.server().ip().length == 4 ? RawSocket.AF_INET : RawSocket.AF_INET6;
-    var message =
-        Netlink.message(
-            DELETE,
-            Netlink.ACK,
-            family,
-            0,
-            Netlink.nested(TUPLE_ORIGINAL, connection.originalTuple()),
-            Netlink.number(ID, connection.id()));
+  /**
+   * Deletes an entry, unless it has expired, has been replaced or is open. The entry is read again
+   * first, because a connection that was answered during a long listing would break without it.
+   */
+  void deleteUnlessOpen(Connection connection) {
     try {
-      netlink.request("deleting a tracked connection", message, _ -> {});
+      var current = new ArrayList<Connection>();
+      netlink.request(
+          "reading a tracked connection",
+          messageAbout(connection, GET),
+          entry -> decode(entry).ifPresent(current::add));
+      if (current.stream().noneMatch(Connection::isOpen)) {
+        netlink.request("deleting a tracked connection", messageAbout(connection, DELETE), _ -> {});
+      }
     } catch (LinuxException e) {
       if (e.errno() != LinuxException.ENOENT) {
         throw e;
       }
     }
+  }
+
+  private static byte[] messageAbout(Connection connection, int type) {
+    int family = connection.server().ip().length == 4 ? RawSocket.AF_INET : RawSocket.AF_INET6;
+    return Netlink.message(
+        type,
+        Netlink.ACK,
+        family,
+        0,
+        Netlink.nested(TUPLE_ORIGINAL, connection.originalTuple()),
+        Netlink.number(ID, connection.id()));
   }
 
   @Override

@@ -20,7 +20,10 @@ public interface DataPath {
   /** Lists the matching connections through a Service whose SYN has had no answer. */
   List<Connection> unansweredConnections(Predicate<Connection> filter);
 
-  /** Forgets which pod a Service chose, so that the client's next SYN may go to another pod. */
+  /**
+   * Forgets which pod a Service chose, so that the client's next SYN may go to another pod. Does
+   * nothing if the connection is open by now.
+   */
   void rebalance(Connection connection);
 
   /** Makes the client send a packet, which a rule then answers with a reset. */

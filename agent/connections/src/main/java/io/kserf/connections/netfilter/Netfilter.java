@@ -54,7 +54,7 @@ public final class Netfilter implements DataPath, AutoCloseable {
 
   @Override
   public void rebalance(Connection connection) {
-    conntrack.delete(connection);
+    conntrack.deleteUnlessOpen(connection);
   }
 
   /**
