@@ -232,7 +232,7 @@ class SerfTest {
   @Test
   void awaitStopReturnsAfterTheClose() {
     Serf a = members.start("a");
-    var end = CompletableFuture.runAsync(a::awaitStop);
+    var end = CompletableFuture.runAsync(a::awaitStop, Thread::startVirtualThread);
 
     a.close();
 

@@ -247,7 +247,8 @@ class PlaygroundIT {
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(6)
   void aNodeThatIsTurnedOffIsHealedAsTheWebPageShowsAndRestoredWhenItIsBack() {
-    var drill = CompletableFuture.supplyAsync(playground::drill);
+    // On the common pool, the drill would delay the asynchronous HTTP requests of all other tests.
+    var drill = CompletableFuture.supplyAsync(playground::drill, Thread::startVirtualThread);
     if (browser != null) {
       watchHealing(browser);
     }

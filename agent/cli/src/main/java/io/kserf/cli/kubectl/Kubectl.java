@@ -38,7 +38,9 @@ public record Kubectl(String program, List<String> flags) {
     try {
       Process process = new ProcessBuilder(command(words)).start();
       process.getOutputStream().close();
-      var errors = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+      var errors =
+          CompletableFuture.supplyAsync(
+              () -> text(process.getErrorStream()), Thread::startVirtualThread);
       String answer = text(process.getInputStream());
       if (process.waitFor() == 0) {
         return answer;

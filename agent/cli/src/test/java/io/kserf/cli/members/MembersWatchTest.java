@@ -54,7 +54,7 @@ class MembersWatchTest {
 
   private static void interruptAfter(CliRunner kserf, String text, List<String> words)
       throws Exception {
-    var exit = CompletableFuture.supplyAsync(() -> kserf.run(words));
+    var exit = CompletableFuture.supplyAsync(() -> kserf.run(words), Thread::startVirtualThread);
     await().until(() -> kserf.out().contains(text));
     kserf.interrupt();
     assertThat(exit.get(10, TimeUnit.SECONDS)).isZero();

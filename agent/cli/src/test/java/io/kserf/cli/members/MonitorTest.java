@@ -65,7 +65,9 @@ class MonitorTest {
   void eventsAreShownInGosSyntaxBetweenTheLogLinesUntilTheInterrupt() throws Exception {
     try (var agent = new ScriptedAgent(MonitorTest::answer)) {
       var kserf = new CliRunner(agent.environment());
-      var exit = CompletableFuture.supplyAsync(() -> kserf.run(List.of("monitor")));
+      var exit =
+          CompletableFuture.supplyAsync(
+              () -> kserf.run(List.of("monitor")), Thread::startVirtualThread);
       await().until(() -> kserf.out().length() >= OUTPUT.length());
       await().until(kserf::isInterruptible);
       kserf.interrupt();

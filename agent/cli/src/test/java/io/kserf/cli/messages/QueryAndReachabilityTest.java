@@ -107,7 +107,7 @@ class QueryAndReachabilityTest {
                         ? RpcEncoder.response(call.seq(), "", new RpcResponse.MemberList(List.of()))
                         : RpcEncoder.response(call.seq(), "")))) {
       var kserf = new CliRunner(agent.environment());
-      var exit = CompletableFuture.supplyAsync(() -> kserf.run(words));
+      var exit = CompletableFuture.supplyAsync(() -> kserf.run(words), Thread::startVirtualThread);
       await().until(kserf::isInterruptible);
       kserf.interrupt();
       assertThat(exit.get(10, TimeUnit.SECONDS)).isEqualTo(1);

@@ -167,7 +167,9 @@ class TargetedEventTest {
     try (var agent = agent(List.of("web1"))) {
       var kserf = new CliRunner(agent.environment());
       var exit =
-          CompletableFuture.supplyAsync(() -> kserf.run(List.of("event", "-node=web1", "deploy")));
+          CompletableFuture.supplyAsync(
+              () -> kserf.run(List.of("event", "-node=web1", "deploy")),
+              Thread::startVirtualThread);
       await().until(kserf::isInterruptible);
       kserf.interrupt();
       assertThat(exit.get(10, TimeUnit.SECONDS)).isEqualTo(1);

@@ -63,7 +63,7 @@ class DrainingServerTest {
       var answer = client.sendAsync(request, BodyHandlers.discarding());
       await(begun);
 
-      var closing = CompletableFuture.runAsync(server::close);
+      var closing = CompletableFuture.runAsync(server::close, Thread::startVirtualThread);
 
       soon(() -> assertThat(discovery.find("web")).isEmpty());
       // The cluster has seen the leave, but the request in flight is still served.

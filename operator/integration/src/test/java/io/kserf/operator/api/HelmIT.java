@@ -45,7 +45,7 @@ class HelmIT {
   void itIsDeployedOnceTheClusterIsReady() throws IOException {
     var node = fixture.fakeNodes.node("a");
     writeChart("fleet");
-    var release = CompletableFuture.supplyAsync(this::install);
+    var release = CompletableFuture.supplyAsync(this::install, Thread::startVirtualThread);
     fixture.fakeNodes.agent(node);
     fixture.awaitStatus(SOON, now -> now.condition("Ready").filter(Condition::isTrue).isPresent());
     assertThat(release).as("the DaemonSet's controller may still start agents").isNotDone();
