@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.connections.ResetController.Member;
 import io.kserf.connections.ResetController.State;
 import io.kserf.connections.netfilter.Connection;
-import io.kserf.connections.netfilter.DataPath;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,55 +36,6 @@ class ResetControllerTest {
   private final FakeDataPath kernel = new FakeDataPath();
   private final ResetController controller =
       new ResetController(kernel, this::probe, () -> now, new Random(1), _ -> {});
-
-  private static final class FakeDataPath implements DataPath {
-    final List<Connection> open = new ArrayList<>();
-    final List<Integer> reset = new ArrayList<>();
-    final List<Integer> rebalanced = new ArrayList<>();
-    List<WatchedNode> avoided = List.of();
-    List<WatchedNode> rejected = List.of();
-    boolean hadRules;
-    Runnable onListing = () -> {};
-
-    @Override
-    public void setRules(List<WatchedNode> newAvoided, List<WatchedNode> newRejected) {
-      avoided = newAvoided;
-      rejected = newRejected;
-      hadRules = true;
-    }
-
-    @Override
-    public List<Connection> connections(Predicate<Connection> filter) {
-      onListing.run();
-      return open.stream().filter(filter).toList();
-    }
-
-    @Override
-    public List<Connection> unansweredConnections(Predicate<Connection> filter) {
-      return connections(filter.and(Connection::isConnecting).and(Connection::isTranslated));
-    }
-
-    @Override
-    public void rebalance(Connection connection) {
-      rebalanced.add(connection.id());
-      open.remove(connection);
-    }
-
-    @Override
-    public void provoke(Connection connection) {
-      assertThat(rejected).anyMatch(connection::leadsTo);
-      reset.add(connection.id());
-      open.remove(connection);
-      open.add(
-          new Connection(
-              connection.id(),
-              connection.server(),
-              connection.client(),
-              connection.isTranslated(),
-              Connection.State.CLOSED,
-              new byte[0]));
-    }
-  }
 
   private static WatchedNode node(int number) {
     var host = Address.parse("10.0.0.%d:7946".formatted(number));
@@ -493,6 +442,12 @@ class ResetControllerTest {
 
     silent.add(POD.host());
     run(15);
+    assertThat(kernel.rebalanced).containsExactly(2);
+
+    silent.remove(CANARY.host());
+    run(0.6);
+    connect(3, POD, true, true);
+    run(20);
     assertThat(kernel.rebalanced).containsExactly(2);
   }
 
