@@ -201,6 +201,7 @@
                 <class>io.kserf.operator.healing.HealingBudget*</class>
                 <class>io.kserf.operator.healing.HealingController</class>
                 <class>io.kserf.operator.healing.HealingCore*</class>
+                <class>io.kserf.operator.healing.HealingFactory</class>
                 <class>io.kserf.operator.healing.HealingPlanner</class>
                 <class>io.kserf.operator.healing.PolicyController*</class>
                 <class>io.kserf.operator.healing.Verdicts</class>

@@ -1519,8 +1519,9 @@ spec:
                           \ pods are marked, unless it is fenced earlier. A Service\
                           \ without endpoints refuses requests, and operators of databases\
                           \ may fail over when a pod is not ready. Default: the delay\
-                          \ of the first step that cannot be undone; without such\
-                          \ a step, these pods are left to Kubernetes."
+                          \ of the first step that cannot be undone. If that step\
+                          \ is a fence, or if there is no such step, the operator\
+                          \ does not mark these pods."
                         maxLength: 18
                         type: "string"
                         x-kubernetes-validations:

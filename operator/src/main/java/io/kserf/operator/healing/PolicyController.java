@@ -1,7 +1,6 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.GrayFailures;
@@ -9,8 +8,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.Findings;
@@ -21,7 +18,6 @@ import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.steps.DrainAnnouncer;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.DiffableMap;
-import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Durations;
 import io.kserf.operator.kubernetes.conditions.Problem;
@@ -55,9 +51,6 @@ import org.jspecify.annotations.Nullable;
  * which the leader cannot write itself. Marking is idempotent, and is undone if the node returns.
  */
 final class PolicyController {
-  /** The SDK's name for the finalizer of SerfHealings. Setting it at creation saves a write. */
-  static final String FINALIZER = "serfhealings.kserf.io/finalizer";
-
   /** The number of finished healings to keep, besides those that count towards the limits. */
   private static final int HISTORY_SIZE = 20;
 
@@ -264,7 +257,7 @@ final class PolicyController {
               && (node.diagnosis() == Diagnosis.NODE_DOWN || node.isAwayFor(DEGRADED_DELAY, now));
       var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
       if (isDue && blocker.isEmpty() && findings.isConfirmed(node) && mayCreate(now)) {
-        var healing = newHealing(policy, node, watched, now);
+        var healing = HealingFactory.newHealing(policy, node, watched, now);
         create(healing);
         budget.add(healing);
         active.put(key, healing);
@@ -422,60 +415,6 @@ final class PolicyController {
                 cooldownStarts.merge(
                     healing.getSpec().node().uid(), endOf(healing, now), PolicyController::later));
     cooldownStarts.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
-  }
-
-  /**
-   * The name depends only on the node's earlier healings. So neither a repeated request nor a new
-   * leader whose watch is late creates a duplicate.
-   */
-  static SerfHealing newHealing(
-      SerfHealingPolicy policy, NodeHealth node, List<SerfHealing> watched, Instant now) {
-    var awaySince = node.awaySince().orElse(now);
-    var uid = policy.getMetadata().getUid();
-    var earlier =
-        watched.stream()
-            .filter(
-                it ->
-                    it.getSpec().policy().uid().equals(uid)
-                        && HealingKey.of(it).equals(new HealingKey(node.uid(), node.diagnosis())))
-            .map(ResourceNames::nameOf)
-            .sorted()
-            .toList();
-    var suffix =
-        Digest.of(
-                uid,
-                node.uid(),
-                policy.getSpec().mode()
-                    + (node.diagnosis() == Diagnosis.DEGRADED ? " degraded " : " ")
-                    + earlier)
-            .substring(0, 6);
-    var prefix =
-        node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
-
-    var spec = policy.getSpec();
-    var healing = new SerfHealing();
-    healing.setMetadata(
-        new ObjectMetaBuilder()
-            .withName(prefix + "-" + suffix)
-            .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
-            .withFinalizers(FINALIZER)
-            .build());
-    healing.setSpec(
-        new SerfHealingSpec(
-            ObjectRef.to(policy),
-            spec.clusterRef(),
-            ObjectRef.to(node.node()),
-            node.address(),
-            node.isControlPlane(),
-            node.lastHeartbeat().orElse(null),
-            awaySince,
-            now,
-            node.diagnosis(),
-            node.finding().evidence(),
-            spec.mode(),
-            spec.announce(),
-            spec.stepsFor(node.diagnosis())));
-    return healing;
   }
 
   /** The next operator needs the healings that still count for the cooldown and the start rate. */

@@ -54,7 +54,7 @@ import java.util.concurrent.ThreadLocalRandom;
         @Informer(
             namespaces = Constants.WATCH_ALL_NAMESPACES,
             labelSelector = "!" + SerfHealing.FINISHED_LABEL),
-    finalizerName = PolicyController.FINALIZER,
+    finalizerName = HealingFactory.FINALIZER,
     fieldManager = ResourceNames.MANAGER)
 public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cleaner<SerfHealing> {
   /**
@@ -182,7 +182,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private static void archive(SerfHealing healing, KubernetesClient client) {
     var finalizers =
         healing.getFinalizers().stream()
-            .filter(name -> !name.equals(PolicyController.FINALIZER))
+            .filter(name -> !name.equals(HealingFactory.FINALIZER))
             .toList();
     var metadata =
         Map.of(

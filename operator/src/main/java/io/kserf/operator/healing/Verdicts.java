@@ -58,7 +58,7 @@ record Verdicts(Map<String, Report> reports) {
 
   /** Whether a healing must react, because more than the age of its evidence has changed. */
   boolean differ(Verdicts earlier, SerfHealing healing) {
-    return healing.hasFinalizer(PolicyController.FINALIZER)
+    return healing.hasFinalizer(HealingFactory.FINALIZER)
         && !essence(of(healing)).equals(essence(earlier.of(healing)));
   }
 

@@ -19,7 +19,7 @@ class HealingArchitectureTest {
       ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
           + "|Verdicts|Pod(Readiness|Changes|Replacement)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
           + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|MethodRequests|TurnOff"
-          + "|DegradedConditions|HealingKey|AbandonedLeases|PowerResult|VerifiedSecrets)(\\$.*)?";
+          + "|DegradedConditions|Healing(Key|Factory)|AbandonedLeases|PowerResult|VerifiedSecrets)(\\$.*)?";
 
   @ArchTest
   static final ArchRule theCoreUsesNoClientThreadOrSystemClock =

@@ -354,7 +354,7 @@ class HealingCoreTest {
           NodeHealthBuilder.builder(world.health(name))
               .finding(NodeHealthEvaluator.Finding.of(Diagnosis.NODE_DOWN, ""))
               .build();
-      world.create(PolicyController.newHealing(world.policy, down, List.of(), world.now), _ -> {});
+      world.create(HealingFactory.newHealing(world.policy, down, List.of(), world.now), _ -> {});
     }
     world.runFor(10);
     assertThat(world.attempts).containsExactly(CORDON);

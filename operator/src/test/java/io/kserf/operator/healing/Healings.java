@@ -104,7 +104,7 @@ public final class Healings {
   /** A healing that has not started. The UID of its node is the node's name. */
   public static SerfHealing of(SerfHealingPolicy policy, String node, Instant now) {
     var healing =
-        PolicyController.newHealing(policy, lost(node, Diagnosis.NODE_DOWN, now), List.of(), now);
+        HealingFactory.newHealing(policy, lost(node, Diagnosis.NODE_DOWN, now), List.of(), now);
     healing.getMetadata().setName(node + "-1");
     healing.getMetadata().setUid(node + "-1");
     healing.getMetadata().setGeneration(1L);

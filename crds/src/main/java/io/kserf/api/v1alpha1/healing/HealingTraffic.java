@@ -61,7 +61,7 @@ public record HealingTraffic(
           @Default("true")
           Boolean enabled,
       @JsonPropertyDescription(
-              "How long the node must be down before all other pods are marked, unless it is fenced earlier. A Service without endpoints refuses requests, and operators of databases may fail over when a pod is not ready. Default: the delay of the first step that cannot be undone; without such a step, these pods are left to Kubernetes.")
+              "How long the node must be down before all other pods are marked, unless it is fenced earlier. A Service without endpoints refuses requests, and operators of databases may fail over when a pod is not ready. Default: the delay of the first step that cannot be undone. If that step is a fence, or if there is no such step, the operator does not mark these pods.")
           @Size(max = 18)
           @ValidationRule(
               value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",

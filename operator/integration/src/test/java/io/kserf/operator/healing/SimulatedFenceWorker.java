@@ -123,11 +123,7 @@ final class SimulatedFenceWorker {
       case ReleasePods(var mayAct, var then) ->
           read(
               () -> machine,
-              _ ->
-                  then.apply(
-                      mayAct.getAsBoolean()
-                          ? StepOutcome.completed(StepPhase.DONE)
-                          : StepRequest.OUTDATED));
+              _ -> then.apply(mayAct.getAsBoolean() ? releasePods() : StepRequest.OUTDATED));
       case WriteMarks(var node, var marks, var then) ->
           operator.write(
               Kind.NODE,
@@ -152,6 +148,12 @@ final class SimulatedFenceWorker {
             .map(it -> it.getSpec().getRenewTime().toInstant()),
         healing.filter(Fences::mayRequest).isPresent(),
         List.of(Integer.toString(machine.bmc.secretVersion)));
+  }
+
+  /** Kubernetes removes deleted pods from their Services. */
+  private StepOutcome releasePods() {
+    controlPlane.podsOn(machine).forEach(pod -> pod.setByKubernetes(false));
+    return StepOutcome.completed(StepPhase.DONE);
   }
 
   private Quorum quorum() {

@@ -306,10 +306,33 @@ public final class NodeHealthEvaluator {
   }
 
   /**
+   * The pods of a dead node are silent too, so a failure counts only together with a sign of life.
+   *
+   * @param hostSilentFrom see {@link PodNetworkMonitor#hostSilentFrom}
+   */
+  Optional<GrayFailure> grayFailureOf(
+      String name,
+      NodeSnapshot node,
+      PodNetworkMonitor.Result network,
+      Optional<Instant> hostSilentFrom) {
+    if (isKubeletHung(node)) {
+      var message =
+          "the agent of %s answers, but its kubelet has stopped reporting to the API server";
+      return Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(name)));
+    }
+    boolean isAlive =
+        (node.member() == MemberState.ALIVE && node.agentAnswers())
+            || hostSilentFrom
+                .filter(from -> now.isBefore(from) || renewsSince(node, from))
+                .isPresent();
+    return Optional.ofNullable(network.failures().get(name)).filter(_ -> isAlive);
+  }
+
+  /**
    * Whether the agent works, but the kubelet does not. After an outage, the kubelet needs longer to
    * come back than the agent.
    */
-  boolean isKubeletHung(NodeSnapshot node) {
+  private boolean isKubeletHung(NodeSnapshot node) {
     return node.member() == MemberState.ALIVE
         && node.agentAnswers()
         && !node.isReady()
@@ -318,7 +341,7 @@ public final class NodeHealthEvaluator {
   }
 
   /** Whether the kubelet has renewed its Lease since this time, and keeps doing so. */
-  boolean renewsSince(NodeSnapshot node, Instant time) {
+  private boolean renewsSince(NodeSnapshot node, Instant time) {
     return node.lease()
         .filter(lease -> lease.renewedAfter(time.plus(WATCH_LATENCY)) && !isLate(lease, now))
         .isPresent();

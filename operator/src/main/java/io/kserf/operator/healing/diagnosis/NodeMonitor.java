@@ -269,8 +269,8 @@ public final class NodeMonitor {
       PodNetworkMonitor.Result network,
       Optional<String> insufficientData,
       Instant now) {
-    var evaluator =
-        new NodeHealthEvaluator(policy.evidence(), now, leases.requestedAt(node.name()));
+    var name = node.name();
+    var evaluator = new NodeHealthEvaluator(policy.evidence(), now, leases.requestedAt(name));
     var finding =
         insufficientData
             .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
@@ -282,7 +282,8 @@ public final class NodeMonitor {
     }
     Optional<GrayFailure> grayFailure = Optional.empty();
     if (policy.grayFailures().enabled() && insufficientData.isEmpty()) {
-      grayFailure = grayFailureOf(node.name(), snapshot, network, evaluator, now);
+      grayFailure =
+          evaluator.grayFailureOf(name, snapshot, network, podNetwork.hostSilentFrom(name));
     }
     if (grayFailure.orElse(null) instanceof GrayFailure(var kind, var message, var _)) {
       if (kind == GrayFailure.Kind.KUBELET_HUNG && isHangDown(node, policy, now)) {
@@ -297,29 +298,6 @@ public final class NodeMonitor {
     finding = isRecent(node.history.confirmedAt, now) ? finding : finding.outdated();
     return node.history.record(
         node.node, node.address, snapshot, finding, grayFailure, evaluator, now);
-  }
-
-  /**
-   * The pods of a dead node are silent too, so a failure counts only together with a sign of life.
-   */
-  private Optional<GrayFailure> grayFailureOf(
-      String name,
-      NodeSnapshot node,
-      PodNetworkMonitor.Result network,
-      NodeHealthEvaluator evaluator,
-      Instant now) {
-    if (evaluator.isKubeletHung(node)) {
-      var message =
-          "the agent of %s answers, but its kubelet has stopped reporting to the API server";
-      return Optional.of(GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(name)));
-    }
-    boolean isAlive =
-        (node.member() == MemberState.ALIVE && node.agentAnswers())
-            || podNetwork
-                .hostSilentFrom(name)
-                .filter(from -> now.isBefore(from) || evaluator.renewsSince(node, from))
-                .isPresent();
-    return Optional.ofNullable(network.failures().get(name)).filter(_ -> isAlive);
   }
 
   /** A kubelet that only cannot reach the API server still answers at its port, and is not down. */

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *
  * @param node as the API server had it at the start of the pass
  * @param fences all fences, of all policies
+ * @param delayStart when the last block ended
  */
 record FenceGate(
     SerfFence fence,
@@ -33,6 +34,7 @@ record FenceGate(
     Quorum quorum,
     List<SerfFence> fences,
     Leadership leadership,
+    Optional<Instant> delayStart,
     Instant now) {
   /** More fences of one node than this within a day would be a reboot loop. */
   private static final int MAX_PER_DAY = 2;
@@ -42,15 +44,18 @@ record FenceGate(
    */
   private static final Duration BOOT_TIME = Duration.ofMinutes(15);
 
+  /**
+   * API servers are often not ready for some seconds after a control plane node has failed. A
+   * missing quorum therefore restarts the delay only if it holds up a fence for this long.
+   * Otherwise, a database could fail over while its old primary still runs.
+   */
+  private static final Duration QUORUM_GRACE = Duration.ofSeconds(10);
+
   /** Why the machine may not be turned off. */
   record Obstacle(WaitingFor waitingFor, String message) {}
 
-  /**
-   * Returns the first condition that does not hold; empty if the machine may be turned off.
-   *
-   * @param delayStart when the last block ended
-   */
-  Optional<Obstacle> check(Optional<Instant> delayStart) {
+  /** Returns the first condition that does not hold; empty if the machine may be turned off. */
+  Optional<Obstacle> check() {
     var finding = evidence.node().finding();
     if (finding.diagnosis() != Diagnosis.NODE_DOWN) {
       return obstacle(WaitingFor.EVIDENCE, "the node may be alive: " + finding.evidence());
@@ -59,14 +64,13 @@ record FenceGate(
     if (block.isPresent()) {
       return block;
     }
-    var after = Durations.parse(fence.getSpec().after());
-    if (evidence
-            .waitingSince()
-            .filter(it -> !evidence.observedAt().isBefore(it.plus(after)))
-            .isEmpty()
-        || delayStart.filter(it -> Fences.ageOf(it, now).compareTo(after) < 0).isPresent()) {
+    if (!hasWaited(after())) {
       return obstacle(
-          WaitingFor.DELAY, "the node has not been down for %d s yet".formatted(after.toSeconds()));
+          WaitingFor.DELAY,
+          "the node has not been down for %d s yet".formatted(after().toSeconds()));
+    }
+    if (endangersQuorum()) {
+      return quorumObstacle(WaitingFor.EVIDENCE);
     }
     if (!finding.isLeaseOverdue()) {
       return obstacle(WaitingFor.EVIDENCE, "the node's Lease is not overdue yet");
@@ -81,7 +85,7 @@ record FenceGate(
     return Optional.empty();
   }
 
-  /** Returns the first rule that forbids the fence, however long the node has been down. */
+  /** Returns the first rule that forbids the fence, and that restarts the delay when it ends. */
   Optional<Obstacle> block() {
     if (evidence.block().isPresent()) {
       return obstacle(WaitingFor.LIMIT, evidence.block().get());
@@ -95,11 +99,8 @@ record FenceGate(
       return obstacle(
           WaitingFor.USER, "a control plane node is turned off only with fence.allowControlPlane");
     }
-    if (isControlPlane(node) && quorum.readyOthers() * 2 <= quorum.members()) {
-      return obstacle(
-          WaitingFor.USER,
-          "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
-              .formatted(quorum.readyOthers(), quorum.members()));
+    if (endangersQuorum() && hasWaited(after().plus(QUORUM_GRACE))) {
+      return quorumObstacle(WaitingFor.USER);
     }
     if (leadership.node().equals(Optional.of(ResourceNames.nameOf(node)))) {
       return obstacle(
@@ -135,6 +136,29 @@ record FenceGate(
 
   static boolean isControlPlane(Node node) {
     return ClusterNode.isControlPlane(node.getMetadata().getLabels());
+  }
+
+  private Duration after() {
+    return Durations.parse(fence.getSpec().after());
+  }
+
+  private boolean hasWaited(Duration time) {
+    return evidence
+            .waitingSince()
+            .filter(it -> !evidence.observedAt().isBefore(it.plus(time)))
+            .isPresent()
+        && delayStart.filter(it -> Fences.ageOf(it, now).compareTo(time) < 0).isEmpty();
+  }
+
+  private boolean endangersQuorum() {
+    return isControlPlane(node) && quorum.readyOthers() * 2 <= quorum.members();
+  }
+
+  private Optional<Obstacle> quorumObstacle(WaitingFor what) {
+    return obstacle(
+        what,
+        "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
+            .formatted(quorum.readyOthers(), quorum.members()));
   }
 
   private Stream<SerfFence> others() {

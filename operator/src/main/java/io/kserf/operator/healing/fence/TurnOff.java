@@ -209,6 +209,7 @@ final class TurnOff {
                     quorum,
                     fences,
                     inputs.leadership(),
+                    Optional.ofNullable(pass.status.delayStartTime()),
                     clock.instant()));
   }
 
@@ -223,7 +224,7 @@ final class TurnOff {
               "a device that was silent or off reports the machine as on, so the delay has started again"));
     }
     return gate()
-        .map(gate -> gate.check(Optional.ofNullable(pass.status.delayStartTime())))
+        .map(FenceGate::check)
         .orElse(
             Optional.of(
                 new Obstacle(

@@ -190,11 +190,15 @@ public final class PodReadiness {
   /**
    * Returns how long the user is willing to wait for a node: {@code otherPodsAfter}, or else the
    * delay of the first step that cannot be undone. Empty if the policy has neither.
+   *
+   * <p>A fence and the steps after it do not count, because a fence can be late or blocked. A mark
+   * would then make a database fail over while its old primary still acknowledges writes.
    */
   private static Optional<Duration> otherPodsAfter(SerfHealingPolicySpec spec) {
+    var beforeFence = spec.steps().stream().takeWhile(step -> step.fence() == null).toList();
     return Optional.ofNullable(spec.traffic().markPodsNotReady().otherPodsAfter())
         .map(Durations::parse)
-        .or(() -> StepDelays.ofFirst(HealingStep::isIrreversible, spec.steps()));
+        .or(() -> StepDelays.ofFirst(HealingStep::isIrreversible, beforeFence));
   }
 
   /** Starts a write, unless this scope has been written and no repetition is due. */

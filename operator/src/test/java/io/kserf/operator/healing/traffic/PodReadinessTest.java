@@ -90,6 +90,15 @@ class PodReadinessTest {
   }
 
   @Test
+  void theDelayOfAFenceMarksNoDatabaseBecauseItsMachineMayStillBeOn() {
+    policy = Healings.policy("steps: [{after: 30s, fence: {}}, {evict: {}}]");
+    now = START.plusSeconds(3600);
+    observeAndFinish(DOWN);
+
+    assertThat(writes).containsExactly(Scope.SPARE);
+  }
+
+  @Test
   void whichPodsAreSpareIsCheckedAgainWithTheNodesThatAreLostByThen() {
     observeAndFinish(UNREACHABLE, Healings.alive("n2", START));
     assertThat(lostNodes).containsExactly("n1");

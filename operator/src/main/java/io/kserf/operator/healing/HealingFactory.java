@@ -1,0 +1,75 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.Instant;
+import java.util.List;
+
+/** Builds the SerfHealing of a node from its policy and its diagnosis. Pure. */
+final class HealingFactory {
+  /** The SDK's name for the finalizer of SerfHealings. Setting it at creation saves a write. */
+  static final String FINALIZER = "serfhealings.kserf.io/finalizer";
+
+  private HealingFactory() {}
+
+  /**
+   * The name depends only on the node's earlier healings. So neither a repeated request nor a new
+   * leader whose watch is late creates a duplicate.
+   */
+  static SerfHealing newHealing(
+      SerfHealingPolicy policy, NodeHealth node, List<SerfHealing> watched, Instant now) {
+    var awaySince = node.awaySince().orElse(now);
+    var uid = policy.getMetadata().getUid();
+    var earlier =
+        watched.stream()
+            .filter(
+                it ->
+                    it.getSpec().policy().uid().equals(uid)
+                        && HealingKey.of(it).equals(new HealingKey(node.uid(), node.diagnosis())))
+            .map(ResourceNames::nameOf)
+            .sorted()
+            .toList();
+    var suffix =
+        Digest.of(
+                uid,
+                node.uid(),
+                policy.getSpec().mode()
+                    + (node.diagnosis() == Diagnosis.DEGRADED ? " degraded " : " ")
+                    + earlier)
+            .substring(0, 6);
+    var prefix =
+        node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
+
+    var spec = policy.getSpec();
+    var healing = new SerfHealing();
+    healing.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(prefix + "-" + suffix)
+            .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
+            .withFinalizers(FINALIZER)
+            .build());
+    healing.setSpec(
+        new SerfHealingSpec(
+            ObjectRef.to(policy),
+            spec.clusterRef(),
+            ObjectRef.to(node.node()),
+            node.address(),
+            node.isControlPlane(),
+            node.lastHeartbeat().orElse(null),
+            awaySince,
+            now,
+            node.diagnosis(),
+            node.finding().evidence(),
+            spec.mode(),
+            spec.announce(),
+            spec.stepsFor(node.diagnosis())));
+    return healing;
+  }
+}
