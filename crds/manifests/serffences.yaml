@@ -413,8 +413,8 @@ spec:
             description: "The current state, written by the operator."
             properties:
               blocked:
-                description: "Whether a rule other than the delay forbids turning\
-                  \ the machine off."
+                description: "Whether a rule forbids turning the machine off, and\
+                  \ restarts the delay when it ends."
                 type: "boolean"
               bootID:
                 description: "The node's boot ID when the machine was proven to be\
@@ -577,6 +577,11 @@ spec:
                   \ is off, from 0. Not set if a user has confirmed it."
                 format: "int32"
                 type: "integer"
+              quorumLossTime:
+                description: "Since when too few API servers have been ready to turn\
+                  \ this control plane node off."
+                format: "date-time"
+                type: "string"
               releaseTime:
                 description: "When the Leases, pods and volumes had been released."
                 format: "date-time"

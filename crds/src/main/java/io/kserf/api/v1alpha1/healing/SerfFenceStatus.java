@@ -29,10 +29,14 @@ public record SerfFenceStatus(
         @Nullable WaitingFor waitingFor,
     @JsonPropertyDescription("Whether a request of the operator may have turned the machine off.")
         boolean turnedOff,
-    @JsonPropertyDescription("Whether a rule other than the delay forbids turning the machine off.")
+    @JsonPropertyDescription(
+            "Whether a rule forbids turning the machine off, and restarts the delay when it ends.")
         boolean blocked,
     @JsonPropertyDescription("When the delay last started again, because a block had ended.")
         @Nullable Instant delayStartTime,
+    @JsonPropertyDescription(
+            "Since when too few API servers have been ready to turn this control plane node off.")
+        @Nullable Instant quorumLossTime,
     @JsonPropertyDescription(
             "The time since which the node had shown no sign of life when the machine was proven to be off.")
         @Nullable Instant failureTime,

@@ -106,5 +106,9 @@ public sealed interface FenceEffect {
    */
   record Quorum(int members, int readyOthers) {
     static final Quorum UNKNOWN = new Quorum(0, 0);
+
+    boolean isKept() {
+      return readyOthers * 2 > members;
+    }
   }
 }

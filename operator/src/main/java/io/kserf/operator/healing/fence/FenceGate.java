@@ -24,17 +24,17 @@ import java.util.stream.Stream;
  * do so. Pure.
  *
  * @param node as the API server had it at the start of the pass
+ * @param quorumLossTime since when every check has found no quorum without this node
  * @param fences all fences, of all policies
- * @param delayStart when the last block ended
  */
 record FenceGate(
     SerfFence fence,
     FenceEvidence evidence,
     Node node,
     Quorum quorum,
+    Optional<Instant> quorumLossTime,
     List<SerfFence> fences,
     Leadership leadership,
-    Optional<Instant> delayStart,
     Instant now) {
   /** More fences of one node than this within a day would be a reboot loop. */
   private static final int MAX_PER_DAY = 2;
@@ -45,17 +45,21 @@ record FenceGate(
   private static final Duration BOOT_TIME = Duration.ofMinutes(15);
 
   /**
-   * API servers are often not ready for some seconds after a control plane node has failed. A
-   * missing quorum therefore restarts the delay only if it holds up a fence for this long.
-   * Otherwise, a database could fail over while its old primary still runs.
+   * API servers are often not ready for some seconds after a control plane node has failed. Such a
+   * brief loss of the quorum holds the fence without restarting its delay, because a database would
+   * otherwise fail over while its old primary still runs.
    */
-  private static final Duration QUORUM_GRACE = Duration.ofSeconds(10);
+  private static final Duration BRIEF_QUORUM_LOSS = Duration.ofSeconds(10);
 
   /** Why the machine may not be turned off. */
   record Obstacle(WaitingFor waitingFor, String message) {}
 
-  /** Returns the first condition that does not hold; empty if the machine may be turned off. */
-  Optional<Obstacle> check() {
+  /**
+   * Returns the first condition that does not hold; empty if the machine may be turned off.
+   *
+   * @param delayStart when the last block ended
+   */
+  Optional<Obstacle> check(Optional<Instant> delayStart) {
     var finding = evidence.node().finding();
     if (finding.diagnosis() != Diagnosis.NODE_DOWN) {
       return obstacle(WaitingFor.EVIDENCE, "the node may be alive: " + finding.evidence());
@@ -64,12 +68,16 @@ record FenceGate(
     if (block.isPresent()) {
       return block;
     }
-    if (!hasWaited(after())) {
+    var after = Durations.parse(fence.getSpec().after());
+    if (evidence
+            .waitingSince()
+            .filter(it -> !evidence.observedAt().isBefore(it.plus(after)))
+            .isEmpty()
+        || delayStart.filter(it -> Fences.ageOf(it, now).compareTo(after) < 0).isPresent()) {
       return obstacle(
-          WaitingFor.DELAY,
-          "the node has not been down for %d s yet".formatted(after().toSeconds()));
+          WaitingFor.DELAY, "the node has not been down for %d s yet".formatted(after.toSeconds()));
     }
-    if (endangersQuorum()) {
+    if (isControlPlane(node) && !quorum.isKept()) {
       return quorumObstacle(WaitingFor.EVIDENCE);
     }
     if (!finding.isLeaseOverdue()) {
@@ -85,7 +93,7 @@ record FenceGate(
     return Optional.empty();
   }
 
-  /** Returns the first rule that forbids the fence, and that restarts the delay when it ends. */
+  /** Returns the first rule that forbids the fence and restarts the delay when it ends. */
   Optional<Obstacle> block() {
     if (evidence.block().isPresent()) {
       return obstacle(WaitingFor.LIMIT, evidence.block().get());
@@ -99,7 +107,9 @@ record FenceGate(
       return obstacle(
           WaitingFor.USER, "a control plane node is turned off only with fence.allowControlPlane");
     }
-    if (endangersQuorum() && hasWaited(after().plus(QUORUM_GRACE))) {
+    if (quorumLossTime
+        .filter(it -> Fences.ageOf(it, now).compareTo(BRIEF_QUORUM_LOSS) >= 0)
+        .isPresent()) {
       return quorumObstacle(WaitingFor.USER);
     }
     if (leadership.node().equals(Optional.of(ResourceNames.nameOf(node)))) {
@@ -138,29 +148,6 @@ record FenceGate(
     return ClusterNode.isControlPlane(node.getMetadata().getLabels());
   }
 
-  private Duration after() {
-    return Durations.parse(fence.getSpec().after());
-  }
-
-  private boolean hasWaited(Duration time) {
-    return evidence
-            .waitingSince()
-            .filter(it -> !evidence.observedAt().isBefore(it.plus(time)))
-            .isPresent()
-        && delayStart.filter(it -> Fences.ageOf(it, now).compareTo(time) < 0).isEmpty();
-  }
-
-  private boolean endangersQuorum() {
-    return isControlPlane(node) && quorum.readyOthers() * 2 <= quorum.members();
-  }
-
-  private Optional<Obstacle> quorumObstacle(WaitingFor what) {
-    return obstacle(
-        what,
-        "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
-            .formatted(quorum.readyOthers(), quorum.members()));
-  }
-
   private Stream<SerfFence> others() {
     return fences.stream()
         .filter(other -> !ResourceNames.nameOf(other).equals(ResourceNames.nameOf(fence)));
@@ -186,6 +173,13 @@ record FenceGate(
     return other.statusOrEmpty().phase() == Phase.REQUESTED
         && Fences.hasFinalizer(other)
         && !other.isTakenOver();
+  }
+
+  private Optional<Obstacle> quorumObstacle(WaitingFor what) {
+    return obstacle(
+        what,
+        "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
+            .formatted(quorum.readyOthers(), quorum.members()));
   }
 
   private static Optional<Obstacle> obstacle(WaitingFor what, String message) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,11 +65,14 @@ final class TurnOff {
     // The success of a Job that has overlapped with a sign of life would prove nothing.
     Supplier<FenceEffect> next = hasRenewed ? () -> pass.cancelJobs(read) : read;
     if (!FenceGate.isControlPlane(pass.node()) || !pass.spec.fence().allowControlPlane()) {
+      pass.status.quorumLossTime(null);
       return next.get();
     }
     return new CheckQuorum(
         result -> {
           quorum = result;
+          var lossTime = Objects.requireNonNullElse(pass.status.quorumLossTime(), clock.instant());
+          pass.status.quorumLossTime(result.isKept() ? null : lossTime);
           return next.get();
         });
   }
@@ -207,9 +211,9 @@ final class TurnOff {
                     it,
                     pass.node(),
                     quorum,
+                    Optional.ofNullable(pass.status.quorumLossTime()),
                     fences,
                     inputs.leadership(),
-                    Optional.ofNullable(pass.status.delayStartTime()),
                     clock.instant()));
   }
 
@@ -224,7 +228,7 @@ final class TurnOff {
               "a device that was silent or off reports the machine as on, so the delay has started again"));
     }
     return gate()
-        .map(FenceGate::check)
+        .map(gate -> gate.check(Optional.ofNullable(pass.status.delayStartTime())))
         .orElse(
             Optional.of(
                 new Obstacle(

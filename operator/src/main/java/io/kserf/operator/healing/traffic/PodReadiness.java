@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  *       interchangeable and not one of the {@link LastEndpoints}, so a mistake only costs capacity
  *       for some seconds.
  *   <li>All other pods wait for the user's delay, because marking them makes requests fail or
- *       databases fail over.
+ *       databases fail over. By default, a policy with a fence does not mark them.
  *   <li>Pods are ready again as soon as the node is back. If the node flaps, its spare pods wait
  *       for {@code recovery.stableFor}.
  *   <li>Every mark needs current evidence, and a pod is made ready only if it must still be

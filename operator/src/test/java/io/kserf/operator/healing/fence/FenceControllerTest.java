@@ -6,6 +6,7 @@ import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.WaitingFor;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatusBuilder;
+import io.kserf.operator.healing.fence.FenceEffect.Quorum;
 import io.kserf.operator.healing.fence.FenceWorld.Answer;
 import io.kserf.operator.healing.fence.FenceWorld.Choices;
 import io.kserf.operator.healing.fence.FenceWorld.Event;
@@ -13,7 +14,10 @@ import io.kserf.operator.healing.steps.NodeMarks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The times and limits of a fence, which {@link FenceExplorationTest} does not distinguish. */
 class FenceControllerTest {
@@ -125,6 +129,25 @@ class FenceControllerTest {
     world.others = List.of(other("n2-fence-1", "n2", Phase.DONE));
     runFor(29);
     assertThat(changes()).isEmpty();
+    runFor(5);
+    assertThat(changes()).contains("pods");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 0", "14, 29"})
+  void aMissingQuorumHoldsTheFenceAndRestartsTheDelayOnlyIfItLasts(
+      int missingFor, int heldAfterwards) {
+    world.stored =
+        FenceWorld.fence(
+            "n1-fence-1",
+            "n1",
+            "{methods: [%s], allowControlPlane: true}".formatted(FenceWorld.REDFISH));
+    world.quorum = Optional.of(new Quorum(3, 1));
+    runFor(missingFor);
+    world.quorum = Optional.of(new Quorum(3, 2));
+    runFor(heldAfterwards);
+    assertThat(changes()).isEmpty();
+
     runFor(5);
     assertThat(changes()).contains("pods");
   }

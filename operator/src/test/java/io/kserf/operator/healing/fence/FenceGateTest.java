@@ -17,8 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class FenceGateTest {
   private static final Instant NOW = FenceWorld.START;
@@ -44,11 +42,11 @@ class FenceGateTest {
         new FenceEvidence(
             health, observedAt, Optional.of(waitingSince), block, true, policy, List.of());
     return new FenceGate(
-        fence, evidence, health.node(), quorum, fences, Leadership.SOLE, Optional.empty(), NOW);
+        fence, evidence, health.node(), quorum, Optional.empty(), fences, Leadership.SOLE, NOW);
   }
 
   private Optional<WaitingFor> obstacle() {
-    return gate().check().map(FenceGate.Obstacle::waitingFor);
+    return gate().check(Optional.empty()).map(FenceGate.Obstacle::waitingFor);
   }
 
   @Test
@@ -89,20 +87,7 @@ class FenceGateTest {
     fence = requested("n1", METHODS + ", allowControlPlane: true");
     assertThat(obstacle()).isEmpty();
     quorum = new Quorum(4, 2);
-    assertThat(obstacle()).contains(WaitingFor.USER);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"29, DELAY, false", "30, EVIDENCE, false", "39, EVIDENCE, false", "40, USER, true"})
-  void aMissingQuorumClosesTheGateAndRestartsTheDelayOnlyIfItLasts(
-      int seconds, WaitingFor expected, boolean restartsDelay) {
-    health.node().getMetadata().getLabels().put("node-role.kubernetes.io/control-plane", "");
-    fence = requested("n1", METHODS + ", allowControlPlane: true");
-    quorum = new Quorum(3, 1);
-    waitingSince = NOW.minusSeconds(seconds);
-
-    assertThat(obstacle()).contains(expected);
-    assertThat(gate().block().isPresent()).isEqualTo(restartsDelay);
+    assertThat(obstacle()).contains(WaitingFor.EVIDENCE);
   }
 
   @Test

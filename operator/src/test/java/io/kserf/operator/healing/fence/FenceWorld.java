@@ -21,6 +21,7 @@ import io.kserf.operator.healing.fence.FenceEffect.ListFences;
 import io.kserf.operator.healing.fence.FenceEffect.Observation;
 import io.kserf.operator.healing.fence.FenceEffect.Observe;
 import io.kserf.operator.healing.fence.FenceEffect.Power;
+import io.kserf.operator.healing.fence.FenceEffect.Quorum;
 import io.kserf.operator.healing.fence.FenceEffect.ReleaseLeases;
 import io.kserf.operator.healing.fence.FenceEffect.ReleasePods;
 import io.kserf.operator.healing.fence.FenceEffect.RunHook;
@@ -70,6 +71,9 @@ final class FenceWorld implements Leadership {
   String secretVersion = "1";
   List<String> verifiedSecrets = List.of(SECRET);
   List<SerfFence> others = List.of();
+
+  /** Present if the node is a control plane node. */
+  Optional<Quorum> quorum = Optional.empty();
 
   /** The requests to the method, and the releases. */
   final List<String> log = new ArrayList<>();
@@ -318,7 +322,8 @@ final class FenceWorld implements Leadership {
         marks = isWritten ? next : marks;
         yield then.apply(Optional.of("conflict").filter(_ -> !isWritten));
       }
-      case Wait _, CheckQuorum _, RunHook _ -> throw new AssertionError(effect);
+      case CheckQuorum(var then) -> then.apply(quorum.orElseThrow());
+      case Wait _, RunHook _ -> throw new AssertionError(effect);
     };
   }
 
@@ -336,6 +341,8 @@ final class FenceWorld implements Leadership {
     observedRenewals = renewals;
     ranPodsAtObservation = runsPods;
     var node = Healings.alive("n1", START).node();
+    quorum.ifPresent(
+        _ -> node.getMetadata().getLabels().put("node-role.kubernetes.io/control-plane", ""));
     node.getMetadata().setAnnotations(marks.annotations());
     node.getSpec().setTaints(marks.taints());
     node.getSpec().setUnschedulable(marks.isCordoned());
