@@ -134,9 +134,9 @@ class FenceControllerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"8, 0", "14, 29"})
+  @CsvSource({"8, EVIDENCE, 0", "14, USER, 29"})
   void aMissingQuorumHoldsTheFenceAndRestartsTheDelayOnlyIfItLasts(
-      int missingFor, int heldAfterwards) {
+      int missingFor, WaitingFor waitingFor, int heldAfterwards) {
     world.stored =
         FenceWorld.fence(
             "n1-fence-1",
@@ -144,6 +144,7 @@ class FenceControllerTest {
             "{methods: [%s], allowControlPlane: true}".formatted(FenceWorld.REDFISH));
     world.quorum = Optional.of(new Quorum(3, 1));
     runFor(missingFor);
+    assertThat(world.status().waitingFor()).isEqualTo(waitingFor);
     world.quorum = Optional.of(new Quorum(3, 2));
     runFor(heldAfterwards);
     assertThat(changes()).isEmpty();
