@@ -5,6 +5,7 @@ import io.kserf.node.SerfEvents;
 import io.kserf.node.address.ResolvedSeeds;
 import io.kserf.node.publishing.ChangeNotifier;
 import io.kserf.node.publishing.EventDispatcher;
+import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.Address;
@@ -57,6 +58,7 @@ public final class Spectator implements AutoCloseable {
   private final Thread thread;
 
   // Only the spectator's thread uses these fields.
+  private final List<ClusterEvent> pendingEvents = new ArrayList<>();
   private int silentInARow;
   private int turnsWithSeedsOnly;
 
@@ -69,7 +71,7 @@ public final class Spectator implements AutoCloseable {
     stateReader = new StateReader(config);
     events = new EventDispatcher("a spectated cluster", Runnable::run, config.log());
     membership = new ChangeNotifier("a spectated cluster", config.log());
-    cluster = new SpectatedCluster(config.system(), events::publish);
+    cluster = new SpectatedCluster(config.system(), pendingEvents::add);
     thread = Thread.ofVirtual().name("kserf-spectator").unstarted(this::run);
   }
 
@@ -125,7 +127,8 @@ public final class Spectator implements AutoCloseable {
 
   /**
    * Returns a publisher of member events and user events. The first subscriber also gets the events
-   * since the start, beginning with a join of all existing members. Queries are not visible.
+   * since the start, beginning with a join of all existing members. Queries are not visible. When
+   * an event arrives, {@link #members} already includes the change.
    */
   public SerfEvents events() {
     return new SerfEvents(events);
@@ -225,6 +228,8 @@ public final class Spectator implements AutoCloseable {
       outage = Optional.empty();
       config.log().log(Level.INFO, () -> "kserf: members are answering again");
     }
+    pendingEvents.forEach(events::publish);
+    pendingEvents.clear();
     membership.signalChange();
   }
 }
