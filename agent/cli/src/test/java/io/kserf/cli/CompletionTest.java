@@ -2,6 +2,7 @@ package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.FetchedBinary;
 import io.kserf.cli.command.AgentFlags;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.rpc.protocol.RpcEncoder;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -58,6 +60,13 @@ class CompletionTest {
           """);
 
   @TempDir Path folder;
+
+  /** The downloads must not count towards the timeout of a test. */
+  @BeforeAll
+  static void fetchShells() {
+    FetchedBinary.ZSH.find();
+    FetchedBinary.FISH.find();
+  }
 
   private static List<String> commands() {
     return List.copyOf(Cli.SYNOPSES.keySet());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,12 @@ class SameRefusalsIT {
   private static final String IP = ip(ProcessHandle.current().pid());
 
   @TempDir Path folder;
+
+  /** The first use of serf builds it, which must not count towards the timeout of a test. */
+  @BeforeAll
+  static void fetchSerf() {
+    Binary.SERF.orSkip();
+  }
 
   private static String ip(long pid) {
     return "127.98.%d.%d".formatted(pid / 250 % 250, 1 + pid % 250);
