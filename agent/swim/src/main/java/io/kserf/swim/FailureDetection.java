@@ -15,6 +15,7 @@ import java.time.Duration;
  *   <li>Suspicions are sent directly to the suspect, and refutations directly to members that
  *       missed them.
  *   <li>A member that is declared dead without a prior suspicion gets a chance to refute.
+ *   <li>A leave that is learned from a push/pull is sent to the member, which may have restarted.
  *   <li>Address conflicts are resolved by a probe.
  *   <li>Nacks are sent early enough to arrive before the requester's probe ends.
  * </ul>

@@ -383,6 +383,22 @@ public final class MembershipState {
   }
 
   /**
+   * Handles a leave from a push/pull, which may be older than the member's last restart. A member
+   * that has left receives no gossip, so it is sent the leave directly and can refute it.
+   */
+  void onRememberedLeave(Dead leave) {
+    Member known = table.find(leave.node());
+    onDead(leave);
+    if (context.detection().isExtended()
+        && known != null
+        && !known.state().isGone()
+        && table.find(leave.node()) instanceof Member updated
+        && updated.state() == MemberState.LEFT) {
+      packetSender.attemptWithoutBroadcasts(known, leave);
+    }
+  }
+
+  /**
    * Returns whether another member has declared a member dead without a prior suspicion. After a
    * real crash, all members receive a suspicion seconds earlier, so the declaring member is
    * probably the one that is disconnected.

@@ -221,8 +221,8 @@ public final class PushPull {
 
   /**
    * Handles an entry like a gossip message. A dead member only becomes suspect, with this member as
-   * the accuser, so that it can still refute. A leave is final, because only the member itself
-   * announces it.
+   * the accuser, so that it can still refute. A leave applies at once, because only the member
+   * itself announces it.
    */
   private void apply(NodeState entry) {
     switch (MemberState.ofWire(entry.state())) {
@@ -239,7 +239,8 @@ public final class PushPull {
           membership.onSuspect(
               new Message.Suspect(entry.incarnation(), entry.name(), context.config().name()));
       case LEFT ->
-          membership.onDead(new Message.Dead(entry.incarnation(), entry.name(), entry.name()));
+          membership.onRememberedLeave(
+              new Message.Dead(entry.incarnation(), entry.name(), entry.name()));
     }
   }
 

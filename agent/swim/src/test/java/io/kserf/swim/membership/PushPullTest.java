@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.swim.Address;
 import io.kserf.swim.Instance;
+import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.InputErrors;
 import io.kserf.swim.table.MemberState;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class PushPullTest {
   private static final byte[] NO_STATE = {};
 
-  private final Instance self = Instance.started().withHealthyPeers();
+  private Instance self = Instance.started().withHealthyPeers();
 
   @AfterEach
   void noInternalErrors() {
@@ -91,6 +92,23 @@ class PushPullTest {
 
     assertThat(self.stateOf("m2")).isEqualTo("left@1");
     assertThat(self.gossiped()).contains(left(2, 1));
+  }
+
+  @Test
+  void aNewLeaveIsSentToItsMemberWhichMayHaveRestarted() {
+    self = Instance.started(settings -> settings.pacing = Pacing.EAGER).withHealthyPeers();
+    self.addMembers(2, 3);
+    self.sent.clear();
+    exchange(false, node(2, 4, MemberState.LEFT), node(3, 0, MemberState.LEFT));
+    exchange(false, node(2, 4, MemberState.LEFT));
+
+    assertThat(self.sent)
+        .singleElement()
+        .satisfies(
+            packet -> {
+              assertThat(packet.to()).isEqualTo(Instance.address(2));
+              assertThat(packet.messages()).containsExactly(left(2, 4));
+            });
   }
 
   @Test
