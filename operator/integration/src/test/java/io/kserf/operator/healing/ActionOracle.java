@@ -42,7 +42,6 @@ final class ActionOracle {
   private final SimulatedCluster cluster;
   private final HealingOracle oracle;
   private final Duration after;
-  private final boolean fences;
   private final Map<SimulatedMachine, IrreversibleStep> lastIrreversible = new HashMap<>();
 
   private final Map<String, SerfHealing> healingsByUid = new HashMap<>();
@@ -52,12 +51,10 @@ final class ActionOracle {
   /**
    * @param after how long the user is willing to wait for a node
    */
-  ActionOracle(
-      SimulatedCluster cluster, HealingOracle oracle, Duration after, List<HealingStep> steps) {
+  ActionOracle(SimulatedCluster cluster, HealingOracle oracle, Duration after) {
     this.cluster = cluster;
     this.oracle = oracle;
     this.after = after;
-    fences = steps.stream().anyMatch(step -> step.fence() != null);
   }
 
   /** Links that are slow make each probe and request take longer. */
@@ -74,7 +71,7 @@ final class ActionOracle {
   }
 
   void onPodMarked(SimulatedPod pod) {
-    if (fences && !pod.isInterchangeable && pod.machine.runsPods) {
+    if (oracle.power.settings.isPresent() && !pod.isInterchangeable && pod.machine.runsPods) {
       oracle.report(Rule.VOLUMES, pod.machine, "has its database failed over before its fence");
     }
     if (oracle.historyOf(pod.machine).wasAwayFor(after.minus(HealingOracle.INTERVAL), grace())) {

@@ -115,7 +115,7 @@ final class HealingOracle {
     after = ActionOracle.delayOf(policy.steps(), policy.steps().size() - 1);
     stableFor = Durations.parse(policy.recovery().stableFor());
     rebootTimeout = Durations.parse(policy.evidence().rebootTimeout());
-    actions = new ActionOracle(cluster, this, after, policy.steps());
+    actions = new ActionOracle(cluster, this, after);
     power = new PowerOracle(cluster, this, policy);
     calmSince = cluster.now();
     freeSince = calmSince;

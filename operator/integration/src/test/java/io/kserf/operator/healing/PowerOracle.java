@@ -28,7 +28,7 @@ final class PowerOracle {
 
   private final SimulatedCluster cluster;
   private final HealingOracle oracle;
-  private final Optional<Fence> settings;
+  final Optional<Fence> settings;
   private final Map<SimulatedMachine, Request> lastOff = new HashMap<>();
   private final Map<SimulatedMachine, Set<String>> fencesByMachine = new HashMap<>();
   private final Map<String, Instant> lastSilenceByFence = new HashMap<>();

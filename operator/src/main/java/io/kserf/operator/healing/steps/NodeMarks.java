@@ -163,6 +163,11 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
     return isCordoned && holdersOf(CORDON).isEmpty();
   }
 
+  /** Whether a fence or a user has declared that the machine is off. */
+  public boolean isOutOfService() {
+    return find(OUT_OF_SERVICE).isPresent();
+  }
+
   /** Whether the fence has added the taint {@link #OUT_OF_SERVICE}. */
   public boolean isReleasedBy(SerfFence fence) {
     return holdersOf(RELEASE).contains(keyOf(fence));
@@ -170,7 +175,7 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
 
   /** Adds the taint {@link #OUT_OF_SERVICE}, unless a user has added it before. */
   public NodeMarks withRelease(SerfFence fence) {
-    return find(OUT_OF_SERVICE).isPresent()
+    return isOutOfService()
         ? this
         : withHolder(keyOf(fence), RELEASE, true).withMark(RELEASE, true);
   }

@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.kubernetes.conditions.Durations;
 import io.kserf.operator.kubernetes.watches.ClusterNode;
@@ -127,8 +128,7 @@ public final class PodReadiness {
       if (nodes.get(node.name()) instanceof State state) {
         // Nodes that are containers, as in kind, keep their boot ID when they restart.
         state.mayHaveStopped |=
-            !ClusterNode.isReady(node.node())
-                || !ClusterNode.bootId(node.node()).equals(state.bootId);
+            isGivenUp(node) || !ClusterNode.bootId(node.node()).equals(state.bootId);
         if (!state.isWriting) {
           update(policy, node, state, lostNodes);
         }
@@ -165,10 +165,17 @@ public final class PodReadiness {
       state.isReported = true;
     } else if (isSilent && isPastDelay(spec, node, now)) {
       write(node.name(), state, Scope.ALL, lost);
-    } else if (ClusterNode.isReady(node.node()) && (state.written != Scope.ALL || isBack)) {
-      // If the node is not Ready, Kubernetes has marked all its pods.
+    } else if (!isGivenUp(node) && (state.written != Scope.ALL || isBack)) {
       write(node.name(), state, Scope.SPARE, lost);
     }
+  }
+
+  /**
+   * Kubernetes marks all pods of a node that is not Ready, and no pod runs on a fenced machine.
+   * Such a pod is never made ready again, even if it becomes the last endpoint of its Service.
+   */
+  private static boolean isGivenUp(NodeHealth node) {
+    return !ClusterNode.isReady(node.node()) || NodeMarks.of(node.node()).isOutOfService();
   }
 
   private static boolean hasOnlySpareMarks(State state) {
