@@ -41,7 +41,9 @@ final class ResetDaemonSet {
   }
 
   /**
-   * @param agents the pod template of the agents, whose image and placement are used
+   * @param agents the pod template of the agents, whose image and placement are used. Their
+   *     priority is not, because a new policy would then preempt applications on all full nodes at
+   *     once
    */
   static DaemonSet of(SerfCluster cluster, PodSpec agents) {
     var name = nameOf(ResourceNames.nameOf(cluster));
@@ -67,7 +69,6 @@ final class ResetDaemonSet {
         .withAutomountServiceAccountToken(false)
         .withServiceAccountName(agents.getServiceAccountName())
         .withImagePullSecrets(agents.getImagePullSecrets())
-        .withPriorityClassName(agents.getPriorityClassName())
         .withNodeSelector(agents.getNodeSelector())
         .withAffinity(agents.getAffinity())
         .withTolerations(agents.getTolerations())

@@ -8,12 +8,17 @@ import org.junit.jupiter.api.Test;
 
 class ResetDaemonSetTest {
   @Test
-  void thePodDeclaresNoPortForWhichTheSchedulerCouldPreemptAnotherPod() {
-    var agents = new PodSpecBuilder().addNewContainer().endContainer().build();
+  void thePodHasNoPortAndNoPriorityForWhichTheSchedulerCouldPreemptAnotherPod() {
+    var agents =
+        new PodSpecBuilder()
+            .withPriorityClassName("system-node-critical")
+            .addNewContainer()
+            .endContainer()
+            .build();
 
-    var set = ResetDaemonSet.of(SampleMembers.cluster(), agents);
+    var pod = ResetDaemonSet.of(SampleMembers.cluster(), agents).getSpec().getTemplate().getSpec();
 
-    assertThat(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getPorts())
-        .isEmpty();
+    assertThat(pod.getContainers().getFirst().getPorts()).isEmpty();
+    assertThat(pod.getPriorityClassName()).isNull();
   }
 }
