@@ -115,6 +115,39 @@ class GrayFailureMatrixIT {
     }
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aChangeOfLeaderIsNoRecovery() {
+    assertHealingOutlasts(
+        GrayFault.NO_FORWARDING,
+        () -> oracle.leaseHolder.orElseThrow().machine.killOperatorFor(FAULT_TIME));
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aWidespreadFailureIsNoRecovery() {
+    assertHealingOutlasts(
+        GrayFault.PACKET_LOSS,
+        () -> cluster.podNetwork.notForwarding.addAll(workers(1).subList(1, 3)));
+  }
+
+  /** Undoing the steps would delete working replacements in favour of the broken pods. */
+  private void assertHealingOutlasts(GrayFault fault, Runnable event) {
+    start(1, POLICY + "recovery: {stableFor: 20s}");
+    var machine = workers(1).getFirst();
+    inject(fault, machine, machine);
+    cluster.network.time().run(FAULT_TIME);
+    event.run();
+    for (int second = 0; second < FAULT_TIME.toSeconds(); second++) {
+      assertThat(oracle.isMarked(machine)).as("the taint after %d s", second).isTrue();
+      cluster.network.time().run(Duration.ofSeconds(1));
+    }
+
+    repair(machine);
+    cluster.network.time().run(FAULT_TIME);
+    assertThat(oracle.isMarked(machine)).as("the taint after the repair").isFalse();
+  }
+
   /** The oracle knows no such choice, so this test checks the result itself. */
   @Test
   @Execution(ExecutionMode.SAME_THREAD)

@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param isProbed whether a recent probe of the machine counts
  * @param isFlapping whether the machine has failed more than once recently
  * @param grayFailure the fault of a node that is alive, or of a path to it
- * @param degradationChangedAt when the node last became degraded or stopped being degraded
+ * @param degradationChangedAt since when the node has been degraded, or has been watched without
+ *     being degraded
  * @param isProvenSound whether the node's canary and kubelet have worked since then
  */
 @RecordBuilder

@@ -74,6 +74,13 @@ final class NodeHistory {
     return state.isLost();
   }
 
+  /** A recovery from a gray failure, and its proof, count only from this time. */
+  void ignoreRecoveryBefore(Instant time) {
+    if (!isDegraded && time.isAfter(degradationChangedAt)) {
+      degradationChangedAt = time;
+    }
+  }
+
   /** Records that all evidence was current at this time. */
   void confirm(Instant at) {
     if (at.isAfter(confirmedAt.plus(MAX_GAP))) {

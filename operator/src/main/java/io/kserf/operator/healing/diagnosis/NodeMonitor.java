@@ -280,6 +280,7 @@ public final class NodeMonitor {
     } else if (!ClusterNode.isUnheardOf(node.node)) {
       node.history.lastSound = podNetwork.lastAnswerOf(node.history.uid);
     }
+    node.history.ignoreRecoveryBefore(podNetwork.investigatingSince());
     Optional<GrayFailure> grayFailure = Optional.empty();
     if (policy.grayFailures().enabled() && insufficientData.isEmpty()) {
       grayFailure =

@@ -80,6 +80,7 @@ public final class PodNetworkMonitor {
   private long sweepRequests;
   private Instant lastRound = Instant.MIN;
   private Instant widespreadUntil = Instant.MIN;
+  private Instant investigatingSince = Instant.MIN;
   private String widespreadMessage = "";
 
   /**
@@ -133,8 +134,9 @@ public final class PodNetworkMonitor {
    */
   Result observe(Map<String, NodeHealth> selected, boolean isLeader) {
     nodes = selected;
-    leads = isLeader;
     var now = clock.instant();
+    investigatingSince = mayInvestigate(now) ? investigatingSince : now;
+    leads = isLeader;
     followCanaries();
     investigations.values().removeIf(it -> !isInService(it.canary) || it.isCleared(now));
     var failures = conclude(now);
@@ -158,6 +160,18 @@ public final class PodNetworkMonitor {
   private List<String> unprobedNodes() {
     var probed = answered.stream().map(Canary::node).collect(Collectors.toSet());
     return nodes.keySet().stream().filter(name -> !probed.contains(name)).sorted().toList();
+  }
+
+  private boolean mayInvestigate(Instant now) {
+    return leads && !now.isBefore(widespreadUntil);
+  }
+
+  /**
+   * Since when a degraded node would have been found. Before that time, this operator was the
+   * standby or a failure was widespread, so the lack of a diagnosis is no sign of recovery.
+   */
+  Instant investigatingSince() {
+    return investigatingSince;
   }
 
   /** When a canary of this Node last answered; {@link Instant#MIN} if none has. */
@@ -281,10 +295,9 @@ public final class PodNetworkMonitor {
 
   private void suspect(Canary canary, Canary firstObserver) {
     var now = clock.instant();
-    if (!leads
+    if (!mayInvestigate(now)
         || !isExpectedToAnswer(canary)
-        || investigations.containsKey(canary.node())
-        || now.isBefore(widespreadUntil)) {
+        || investigations.containsKey(canary.node())) {
       return;
     }
     // Broken paths must not use up the room for a node that several agents have missed.
