@@ -1,6 +1,7 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -28,6 +29,7 @@ import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,9 +258,7 @@ final class HealingController {
     return new StepRequest(
         healing,
         index,
-        verdict instanceof Diagnosed found
-            && found.node().upSince().isPresent()
-            && found.node().degradation().isEmpty(),
+        verdict instanceof Diagnosed found && isNodeBack(healing, found),
         Objects.requireNonNull(step.operationStartTime()),
         () ->
             verdict instanceof Diagnosed diagnosed
@@ -266,6 +266,16 @@ final class HealingController {
                 : Instant.EPOCH,
         leadership,
         clock);
+  }
+
+  /** A node that loses packets answers now and then, so it is back only when it is stable. */
+  private boolean isNodeBack(SerfHealing healing, Diagnosed verdict) {
+    var stableFor =
+        healing.getSpec().diagnosis() == Diagnosis.DEGRADED
+            ? Durations.parse(verdict.policy().recovery().stableFor())
+            : Duration.ZERO;
+    return verdict.node().isUpFor(stableFor, clock.instant())
+        && verdict.node().degradation().isEmpty();
   }
 
   private static HealingEffect conclude(SerfHealing healing, Decision decision) {

@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.operator.healing.HealingOracle.Rule;
+import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Durations;
@@ -90,6 +91,17 @@ final class ActionOracle {
         && !oracle.historyOf(machine).isJustIsolated()
         && !oracle.historyOf(machine).wasAwayFor(shortOutageOf(machine), grace())) {
       oracle.report(Rule.STEPS, machine, "was not away for long enough, and is reported as down");
+    }
+  }
+
+  /** If a node counts as back, its pods are preferred to their working replacements. */
+  void onRequest(StepRequest request) {
+    var healing = request.healing().getSpec();
+    var machine = cluster.machineWithUid(healing.node().uid());
+    if (healing.diagnosis() == Diagnosis.DEGRADED
+        && request.isNodeBack()
+        && machine.degradedSince.isPresent()) {
+      oracle.reportOnce(Rule.STEPS, oracle.historyOf(machine), "is degraded, and counts as back");
     }
   }
 

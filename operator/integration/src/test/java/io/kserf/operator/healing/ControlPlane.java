@@ -15,6 +15,8 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.operator.healing.diagnosis.GrayFailure;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -71,6 +73,7 @@ final class ControlPlane {
 
   private final SimulatedCluster cluster;
   private final Map<SimulatedMachine, StoredNode> nodes = new HashMap<>();
+  private final Map<SimulatedMachine, GrayFailure> degradations = new HashMap<>();
   private final Map<SimulatedMachine, Lease> leases = new HashMap<>();
   private final Map<SimulatedMachine, Instant> heartbeats = new HashMap<>();
   private final Map<SimulatedMachine, List<SimulatedPod>> pods = new HashMap<>();
@@ -189,6 +192,15 @@ final class ControlPlane {
     store(machine, stored(machine).isReady(), marksOf(machine), condition);
   }
 
+  void writeDegraded(SimulatedMachine machine, Optional<GrayFailure> failure) {
+    degradations.compute(machine, (_, _) -> failure.orElse(null));
+    writeCondition(machine, conditionOf(machine));
+  }
+
+  boolean isReportedDegraded(SimulatedMachine machine) {
+    return degradations.containsKey(machine);
+  }
+
   private void store(
       SimulatedMachine machine, boolean isReady, NodeMarks marks, NodeConditions.Report condition) {
     var node = new Node();
@@ -214,6 +226,11 @@ final class ControlPlane {
       conditions.add(
           new NodeCondition(
               null, null, null, condition.reason, condition.status, NodeConditions.TYPE));
+    }
+    if (degradations.get(machine) instanceof GrayFailure failure) {
+      conditions.add(
+          new NodeCondition(
+              null, null, failure.message(), null, "True", NodeHealth.DEGRADED_CONDITION));
     }
     nodes.put(machine, new StoredNode(node, isReady, marks, condition));
     changed(Kind.NODE);

@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.GrayFailure;
 import java.time.Duration;
 import java.util.List;
@@ -68,23 +69,8 @@ class GrayFailureMatrixIT {
       cluster.in(FAULT_TIME, () -> repair(machine));
 
       cluster.network.time().run(Duration.ofSeconds(seconds));
-      var findings =
-          oracle
-              .leaseHolder
-              .orElseThrow()
-              .lastPass
-              .reports()
-              .values()
-              .iterator()
-              .next()
-              .result()
-              .orElseThrow()
-              .findings();
-      assertThat(
-              findings.of(Stream.of(machine.name)).getFirst().grayFailure().map(GrayFailure::kind))
-          .as("seed %d", seed)
-          .isEqualTo(Optional.ofNullable(kind));
-      assertThat(findings.podNetwork().widespread().isPresent()).isEqualTo(kind == null);
+      assertThat(kindOn(machine)).as("seed %d", seed).isEqualTo(Optional.ofNullable(kind));
+      assertThat(findings().podNetwork().widespread().isPresent()).isEqualTo(kind == null);
 
       assertThat(finish()).as("seed %d", seed).isEmpty();
       assertThat(oracle.actions.degradedSteps.contains(machine.name + " gets step evict"))
@@ -131,10 +117,36 @@ class GrayFailureMatrixIT {
         () -> cluster.podNetwork.notForwarding.addAll(workers(1).subList(1, 3)));
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aRestartOfTheObserversIsNoRecovery() {
+    assertHealingOutlasts(
+        GrayFault.PACKET_LOSS, () -> new FaultInjector(cluster, 1).replaceAgents());
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aNewOperatorFindsADegradedNodeAgainAfterAWidespreadFailure() {
+    assertHealingOutlasts(
+        GrayFault.NO_FORWARDING,
+        () -> {
+          var others = workers(1).subList(1, 3);
+          List.copyOf(cluster.operators)
+              .forEach(it -> it.machine.killOperatorFor(Duration.ofSeconds(1)));
+          cluster.in(Duration.ofSeconds(30), () -> cluster.podNetwork.notForwarding.addAll(others));
+          cluster.in(
+              Duration.ofSeconds(45),
+              () -> others.forEach(cluster.podNetwork.notForwarding::remove));
+          cluster.network.time().run(FAULT_TIME);
+          assertThat(kindOn(workers(1).getFirst())).contains(GrayFailure.Kind.PODS_UNREACHABLE);
+        });
+  }
+
   /** Undoing the steps would delete working replacements in favour of the broken pods. */
   private void assertHealingOutlasts(GrayFault fault, Runnable event) {
-    start(1, POLICY + "recovery: {stableFor: 20s}");
+    start(1, POLICY.replace("after: 40s, evict", "replacePods") + "recovery: {stableFor: 20s}");
     var machine = workers(1).getFirst();
+    machine.degradedSince = Optional.of(cluster.now());
     inject(fault, machine, machine);
     cluster.network.time().run(FAULT_TIME);
     event.run();
@@ -146,6 +158,7 @@ class GrayFailureMatrixIT {
     repair(machine);
     cluster.network.time().run(FAULT_TIME);
     assertThat(oracle.isMarked(machine)).as("the taint after the repair").isFalse();
+    assertThat(oracle.result().violations()).isEmpty();
   }
 
   /** The oracle knows no such choice, so this test checks the result itself. */
@@ -163,6 +176,15 @@ class GrayFailureMatrixIT {
         .matches(it -> it.statusOrEmpty().releaseTime() != null, "has released the node");
     assertThat(machine.boots).isEqualTo(2);
     assertThat(oracle.isMarked(machine)).isFalse();
+  }
+
+  private Findings findings() {
+    var reports = oracle.leaseHolder.orElseThrow().lastPass.reports().values();
+    return reports.iterator().next().result().orElseThrow().findings();
+  }
+
+  private Optional<GrayFailure.Kind> kindOn(SimulatedMachine machine) {
+    return findings().of(Stream.of(machine.name)).getFirst().grayFailure().map(GrayFailure::kind);
   }
 
   private List<SimulatedMachine> workers(int seed) {

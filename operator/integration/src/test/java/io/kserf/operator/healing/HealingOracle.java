@@ -403,6 +403,7 @@ final class HealingOracle {
   private boolean isClean(SimulatedMachine machine) {
     return !isMarked(machine)
         && !controlPlane.conditionOf(machine).status.matches("False|Unknown")
+        && !controlPlane.isReportedDegraded(machine)
         && controlPlane.podsOn(machine).stream().allMatch(pod -> pod.isReady)
         && healingsOf(machine).findAny().isEmpty()
         && controlPlane.fences.values().stream()

@@ -145,6 +145,7 @@ final class SimulatedHealingWorker {
       StepRequest request,
       Optional<Optional<Node>> read,
       Consumer<StepOutcome> then) {
+    operator.oracle.actions.onRequest(request);
     var step = request.step();
     boolean isMark = step.cordon() != null || step.taint() != null;
     boolean executes = operation == HealingPlanner.Operation.EXECUTE;

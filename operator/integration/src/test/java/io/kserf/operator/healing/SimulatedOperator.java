@@ -295,7 +295,14 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
   @Override
   public void writeDegraded(
       Node node, Optional<GrayFailure> failure, Consumer<Optional<String>> then) {
-    write(Kind.NODE, () -> node, answer -> then.accept(failureOf(answer)));
+    write(
+        Kind.NODE,
+        () -> {
+          cluster.controlPlane.writeDegraded(
+              cluster.machineWithUid(node.getMetadata().getUid()), failure);
+          return node;
+        },
+        answer -> then.accept(failureOf(answer)));
   }
 
   @Override

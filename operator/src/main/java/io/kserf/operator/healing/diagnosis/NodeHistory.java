@@ -85,6 +85,7 @@ final class NodeHistory {
   void confirm(Instant at) {
     if (at.isAfter(confirmedAt.plus(MAX_GAP))) {
       isDegraded = false;
+      degradationChangedAt = at;
       awaySince = Optional.empty();
     }
     confirmedAt = at.isAfter(confirmedAt) ? at : confirmedAt;

@@ -280,7 +280,7 @@ public final class NodeMonitor {
     } else if (!ClusterNode.isUnheardOf(node.node)) {
       node.history.lastSound = podNetwork.lastAnswerOf(node.history.uid);
     }
-    node.history.ignoreRecoveryBefore(podNetwork.investigatingSince());
+    node.history.ignoreRecoveryBefore(podNetwork.earliestRecoveryOf(node.history.uid));
     Optional<GrayFailure> grayFailure = Optional.empty();
     if (policy.grayFailures().enabled() && insufficientData.isEmpty()) {
       grayFailure =

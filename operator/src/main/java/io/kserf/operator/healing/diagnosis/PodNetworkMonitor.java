@@ -7,6 +7,7 @@ import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,6 +68,15 @@ public final class PodNetworkMonitor {
 
   /** When a canary of each Node last answered, by the Node's UID. */
   private final Map<String, Instant> lastAnswers = new HashMap<>();
+
+  /** The canaries that did not answer their last sweep promptly. */
+  private final Set<Canary> justMissed = new HashSet<>();
+
+  /**
+   * When a canary of each Node last failed to answer two agents in a row promptly, by the Node's
+   * UID.
+   */
+  private final Map<String, Instant> lastRepeatedMisses = new HashMap<>();
 
   /** The number of sweeps in a row that have missed each canary. */
   private final Map<Canary, Integer> misses = new HashMap<>();
@@ -167,11 +177,13 @@ public final class PodNetworkMonitor {
   }
 
   /**
-   * Since when a degraded node would have been found. Before that time, this operator was the
-   * standby or a failure was widespread, so the lack of a diagnosis is no sign of recovery.
+   * Returns the earliest time at which this Node can have recovered. The lack of a diagnosis proves
+   * nothing while this operator is the standby, while a failure is widespread, or while the canary
+   * keeps being missed.
    */
-  Instant investigatingSince() {
-    return investigatingSince;
+  Instant earliestRecoveryOf(String uid) {
+    return Collections.max(
+        List.of(investigatingSince, lastRepeatedMisses.getOrDefault(uid, Instant.MIN)));
   }
 
   /** When a canary of this Node last answered; {@link Instant#MIN} if none has. */
@@ -195,6 +207,8 @@ public final class PodNetworkMonitor {
       lastAnswers
           .keySet()
           .retainAll(nodes.values().stream().map(NodeHealth::uid).collect(Collectors.toSet()));
+      lastRepeatedMisses.keySet().retainAll(lastAnswers.keySet());
+      justMissed.retainAll(current);
       misses.keySet().retainAll(current);
       investigations.values().removeIf(it -> !current.contains(it.canary));
     }
@@ -266,12 +280,8 @@ public final class PodNetworkMonitor {
 
   private void onSweep(Canary prober, List<Canary> targets, RpcAddressProbe probe) {
     for (var target : targets) {
-      if (probe.answers(target.address()) && nodes.get(target.node()) instanceof NodeHealth node) {
-        lastAnswers.put(node.uid(), clock.instant());
-        answered.add(target);
-        misses.remove(target);
-      } else {
-        misses.merge(target, 1, Integer::sum);
+      if (nodes.get(target.node()) instanceof NodeHealth node) {
+        record(target, node, probe);
       }
     }
     var missed = targets.stream().filter(it -> !probe.prompt().contains(it.address())).toList();
@@ -280,6 +290,25 @@ public final class PodNetworkMonitor {
       suspect(missed.getFirst(), prober);
     } else {
       missed.forEach(target -> suspect(target, prober));
+    }
+  }
+
+  private void record(Canary canary, NodeHealth node, RpcAddressProbe probe) {
+    if (probe.answers(canary.address())) {
+      lastAnswers.put(node.uid(), clock.instant());
+      answered.add(canary);
+      misses.remove(canary);
+    } else {
+      misses.merge(canary, 1, Integer::sum);
+    }
+    if (probe.prompt().contains(canary.address())) {
+      justMissed.remove(canary);
+    } else if (!justMissed.add(canary)) {
+      lastRepeatedMisses.put(node.uid(), clock.instant());
+    }
+    // The canary has answered an earlier operator, which must be remembered if the condition goes.
+    if (node.isReportedDegraded()) {
+      lastAnswers.putIfAbsent(node.uid(), Instant.MIN);
     }
   }
 
