@@ -90,6 +90,7 @@ class HealingMatrixIT {
   @CsvSource({
     "a port that answers is a sign of life, 52, SLOW_LINK",
     "a pod of a node that is out of service is not made ready again, 3531, REUSED_NAME SWITCH_RESTART",
+    "a node that flaps gets no traffic when it boots after a fence, 2281, POWER_LOSS BROKEN_BMC REBOOT_LOOP MAINS_LOSS",
     "an agent that does not list a member has not probed it, 6072, OVERLOAD MASS_RESTART POWER_LOSS SUSPICION_THEN_DEATH",
     "a kubelet has time to reconnect after its agent has answered, 5458, ZONE_FAILURE AGENT_UPDATE_WITH_DEAD_NODE REBOOT_LOOP STORM_ENDS",
     "a revived member of a dead node counts towards a storm, 1360, AGENT_UPDATE_WITH_DEAD_NODE SUSPICION_THEN_DEATH HUNG_MACHINE ETCD_DEGRADED",

@@ -171,12 +171,13 @@ public final class PodReadiness {
   }
 
   /**
-   * Kubernetes marks all pods of a node that is not Ready, and no pod runs on a node that is out of
-   * service. Such a pod is not made ready again, even if it becomes the last endpoint of its
-   * Service.
+   * Kubernetes marks all pods of a node that is not Ready, and no pod runs on a node that is away
+   * and out of service. Such a pod is not made ready again, even if it becomes the last endpoint of
+   * its Service.
    */
   private static boolean isGivenUp(NodeHealth node) {
-    return !ClusterNode.isReady(node.node()) || NodeMarks.of(node.node()).isOutOfService();
+    return !ClusterNode.isReady(node.node())
+        || (node.awaySince().isPresent() && NodeMarks.of(node.node()).isOutOfService());
   }
 
   private static boolean hasOnlySpareMarks(State state) {
