@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class MembershipBenchmark {
   private static final Path THIS_BUILD = Repository.path("operator");
 
-  /** The directory {@code operator} of another checkout; empty for none. */
+  /** The directory {@code operator} of another checkout with the same API; empty for none. */
   private static final String BASELINE = System.getProperty("membership.baseline", "");
 
   private static final int CHANGES = Integer.getInteger("membership.changes", 25);
