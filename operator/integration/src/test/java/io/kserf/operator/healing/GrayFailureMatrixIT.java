@@ -142,6 +142,25 @@ class GrayFailureMatrixIT {
         });
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aRecoveryDoesNotCountWhileNoNodeIsInvestigated() {
+    start(1, POLICY + "recovery: {stableFor: 20s}");
+    var machine = workers(1).getFirst();
+    machine.degradedSince = Optional.of(cluster.now());
+    inject(GrayFault.NO_FORWARDING, machine, machine);
+    cluster.network.time().run(FAULT_TIME);
+    repair(machine);
+    cluster.podNetwork.notForwarding.addAll(workers(1).subList(1, 3));
+    cluster.network.time().run(Duration.ofSeconds(35));
+    assertThat(oracle.isMarked(machine)).isTrue();
+
+    cluster.podNetwork.notForwarding.clear();
+    cluster.network.time().run(FAULT_TIME);
+    assertThat(oracle.isMarked(machine)).isFalse();
+    assertThat(oracle.result().violations()).isEmpty();
+  }
+
   /** Undoing the steps would delete working replacements in favour of the broken pods. */
   private void assertHealingOutlasts(GrayFault fault, Runnable event) {
     start(1, POLICY.replace("after: 40s, evict", "replacePods") + "recovery: {stableFor: 20s}");
