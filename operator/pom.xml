@@ -206,6 +206,7 @@
                 <class>io.kserf.operator.healing.PolicyController*</class>
                 <class>io.kserf.operator.healing.Verdicts</class>
                 <class>io.kserf.operator.healing.steps.NodeMarks</class>
+                <class>io.kserf.operator.healing.traffic.DegradedConditions</class>
                 <class>io.kserf.operator.healing.traffic.LastEndpoints</class>
                 <class>io.kserf.operator.healing.traffic.NodeConditions*</class>
                 <class>io.kserf.operator.healing.traffic.PodChanges</class>
@@ -214,6 +215,7 @@
               <excludedClasses>*Builder*,*Test*</excludedClasses>
               <targetTests>
                 <test>io.kserf.operator.healing.HealingCoreTest</test>
+                <test>io.kserf.operator.healing.GrayFailureTest</test>
                 <test>io.kserf.operator.healing.HealingBudgetTest</test>
                 <test>io.kserf.operator.healing.HealingPlannerTest</test>
                 <test>io.kserf.operator.healing.diagnosis.*Test</test>
@@ -222,6 +224,7 @@
                 <test>io.kserf.operator.healing.steps.NodeMarksTest</test>
                 <test>io.kserf.operator.healing.traffic.*Test</test>
               </targetTests>
+              <excludedGroups>scale</excludedGroups>
               <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-XX:+UnlockDiagnosticVMOptions,-XX:-BytecodeVerificationRemote,-Xmn200m,-Xmx1g,-Djava.util.logging.config.file=/dev/null,-Dorg.jboss.logging.provider=jdk</jvmArgs>
               <parseSurefireConfig>false</parseSurefireConfig>
               <!-- On a busy machine, a shorter timeout would count slow survivors as detected. -->

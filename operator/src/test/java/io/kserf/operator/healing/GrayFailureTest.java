@@ -1,5 +1,6 @@
 package io.kserf.operator.healing;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
@@ -229,6 +230,7 @@ class GrayFailureTest {
   }
 
   @Test
+  @Tag("scale")
   void among5000NodesABadNodeIsNamedWithin20SecondsAtNoHigherCostPerNode() {
     world = new CoreWorld(POLICY, 5000);
     assertThat(world.podNetwork.probesByAgent.values())
