@@ -64,6 +64,9 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   /** The attempts at steps, such as {@code EXECUTE cordon n1}. */
   final List<String> attempts = new ArrayList<>();
 
+  /** The nodes for which a request has allowed detached pods to return to their Deployments. */
+  final Set<String> returningPods = new HashSet<>();
+
   final Map<String, PodReadiness.Scope> podMarks = new HashMap<>();
   final Set<String> reconnected = new HashSet<>();
   final Set<String> verified = new HashSet<>();
@@ -79,6 +82,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
 
   DiffableMap<Node> nodes = DiffableMap.empty();
   boolean answersLeaseReads = true;
+  boolean answersProbes = true;
   boolean kubeletsAnswerRequests;
   boolean leads = true;
   boolean isExclusive = true;
@@ -233,6 +237,9 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   }
 
   private StepOutcome attempt(HealingPlanner.Operation operation, StepRequest request) {
+    if (request.isNodeBack()) {
+      returningPods.add(request.node());
+    }
     boolean executes = operation == HealingPlanner.Operation.EXECUTE;
     if (executes && request.isOutdated()) {
       return StepRequest.OUTDATED;
@@ -260,7 +267,9 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
     var results = new HashMap<String, PortProbeResult>();
     names.forEach(
         it -> results.put(it, new PortProbeResult(10250, 3, silentPorts.contains(it) ? 0 : 3)));
-    answers.add(() -> then.accept(results));
+    if (answersProbes) {
+      answers.add(() -> then.accept(results));
+    }
   }
 
   @Override

@@ -1,15 +1,17 @@
 package io.kserf.operator.healing;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.healing.diagnosis.GrayFailure;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,6 +212,10 @@ class GrayFailureTest {
     assertThat(world.result().waiting().values())
         .extracting(it -> it.orElseThrow().rule())
         .containsExactly(BlockedBy.DEGRADED_LIMIT);
+
+    world.now = world.now.plusSeconds(3600);
+    world.runFor(30);
+    assertThat(world.healings).hasSize(4);
   }
 
   @ParameterizedTest
@@ -260,6 +266,58 @@ class GrayFailureTest {
     world.podNetwork.deletedPods.add("n5/canary");
     world.runFor(120);
     assertThat(world.attempts).containsExactly(TAINT);
+  }
+
+  @Test
+  void timeInWhichTheOperatorWasFrozenDoesNotCountTowardsARecovery() {
+    drop("n5/.*");
+    world.runFor(25);
+    drop("");
+    world.runFor(20);
+
+    world.now = world.now.plusSeconds(120);
+    world.runFor(55);
+    assertThat(world.attempts).containsExactly(TAINT);
+    world.runFor(10);
+    assertThat(world.attempts).endsWith("UNDO taint a:NoSchedule n5");
+  }
+
+  @Test
+  void detachedPodsReturnOnlyWhenTheirNodeIsStable() {
+    world = new CoreWorld("grayFailures: {enabled: true, steps: [{replacePods: {}}]}");
+    drop("n5/.*");
+    world.runFor(25);
+
+    drop("");
+    world.runFor(55);
+    assertThat(world.attempts).endsWith("FOLLOW_UP replacePods n5");
+    assertThat(world.returningPods).isEmpty();
+    world.runFor(10);
+    assertThat(world.returningPods).containsExactly("n5");
+  }
+
+  @Test
+  void aNodeThatIsNotReadyIsLeftToKubernetes() {
+    world.setCondition("n5", "Ready", "False", "");
+    drop("n5/(canary|pod)");
+    assertNothingIsNamedFor(20);
+  }
+
+  @Test
+  void neitherAPausedNodeNorASuspendedPolicyGetsTheCondition() {
+    world.edit(
+        "n5",
+        it -> it.getMetadata().setAnnotations(Map.of(NodeExemption.PAUSED_ANNOTATION, "true")));
+    drop("n5/.*");
+    world.runFor(10);
+    assertThat(sentences()).hasSize(1);
+    assertThat(hasCondition("n5")).isFalse();
+
+    world.policy.setSpec(
+        Healings.policy(POLICY.replaceFirst("steps", "suspend: true, steps")).getSpec());
+    world.edit("n5", it -> it.getMetadata().setAnnotations(Map.of()));
+    world.runFor(10);
+    assertThat(hasCondition("n5")).isFalse();
   }
 
   @Test

@@ -102,6 +102,24 @@ class HealingCoreTest {
   }
 
   @Test
+  void aProbeExpiresIfTheNextOneHangs() {
+    startHealing();
+    assertThat(world.health("n1").isProbed()).isTrue();
+    world.answersProbes = false;
+    world.runFor(4);
+    assertThat(world.health("n1").isProbed()).isFalse();
+  }
+
+  @Test
+  void aNodeThatIsBeingDeletedGetsNoHealing() {
+    world.edit("n1", node -> node.getMetadata().setDeletionTimestamp(world.now.toString()));
+    world.lose("n1");
+    world.runFor(10);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.NODE_DOWN);
+    assertThat(world.healings).isEmpty();
+  }
+
+  @Test
   void aFalseAlarmLengthensTheRequiredSilence() {
     world.setMember("n1", ObservedMemberStatus.ALIVE, true);
     assertUntouchedFor(2);

@@ -29,6 +29,7 @@ class FenceGateTest {
   private Optional<String> block = Optional.empty();
   private Quorum quorum = new Quorum(3, 2);
   private List<SerfFence> fences = List.of();
+  private Leadership leadership = Leadership.SOLE;
 
   private static SerfFence requested(String node, String settings) {
     var fence = FenceWorld.fence(node + "-fence-1", node, "{%s}".formatted(settings));
@@ -42,7 +43,7 @@ class FenceGateTest {
         new FenceEvidence(
             health, observedAt, Optional.of(waitingSince), block, true, policy, List.of());
     return new FenceGate(
-        fence, evidence, health.node(), quorum, Optional.empty(), fences, Leadership.SOLE, NOW);
+        fence, evidence, health.node(), quorum, Optional.empty(), fences, leadership, NOW);
   }
 
   private Optional<WaitingFor> obstacle() {
@@ -88,6 +89,33 @@ class FenceGateTest {
     assertThat(obstacle()).isEmpty();
     quorum = new Quorum(4, 2);
     assertThat(obstacle()).contains(WaitingFor.EVIDENCE);
+  }
+
+  @Test
+  void theLeaderDoesNotTurnOffItsOwnMachine() {
+    leadership =
+        new Leadership() {
+          @Override
+          public boolean leads() {
+            return true;
+          }
+
+          @Override
+          public boolean isExclusive() {
+            return true;
+          }
+
+          @Override
+          public Optional<String> nodeOfOtherLeader() {
+            return Optional.empty();
+          }
+
+          @Override
+          public Optional<String> node() {
+            return Optional.of("n1");
+          }
+        };
+    assertThat(obstacle()).contains(WaitingFor.USER);
   }
 
   @Test

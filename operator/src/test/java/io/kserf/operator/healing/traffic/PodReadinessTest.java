@@ -231,6 +231,23 @@ class PodReadinessTest {
     assertThat(PodChanges.of(pods, Scope.ALL, Set.of()).toMark()).containsExactly(pods.getFirst());
   }
 
+  @Test
+  void aPodIsNotReleasedWhileItsContainersOrAReadinessGateAreNotReady() {
+    var ready = marked("ready", Scope.ALL);
+    var failing = marked("failing", Scope.SPARE);
+    failing.getStatus().getConditions().getFirst().setStatus("False");
+    var gated =
+        marked("gated", Scope.SPARE)
+            .edit()
+            .editSpec()
+            .addNewReadinessGate("example.com/registered")
+            .endSpec()
+            .build();
+
+    assertThat(PodChanges.of(List.of(ready, failing, gated), Scope.NONE, Set.of()).toRelease())
+        .containsExactly(ready);
+  }
+
   private static Pod marked(String name, Scope scope) {
     return pod(name, "ReplicaSet", null)
         .edit()
