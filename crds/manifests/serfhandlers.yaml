@@ -268,6 +268,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -313,10 +314,12 @@ spec:
                     description: "Every selected pod has accepted a call since this\
                       \ time. Omitted until all have."
                     format: "date-time"
+                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                     type: "string"
                   changeTime:
                     description: "When the operator first saw this version."
                     format: "date-time"
+                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                     type: "string"
                   results:
                     description: "The results of the latest call to each pod. A pod\

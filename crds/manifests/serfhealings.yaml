@@ -115,6 +115,7 @@ spec:
                   \ or has been degraded."
                 format: "date-time"
                 maxLength: 64
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               lastHeartbeatTime:
                 description: "When the operator last saw the node's kubelet renew\
@@ -123,6 +124,7 @@ spec:
                   \ the cluster."
                 format: "date-time"
                 maxLength: 64
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               mode:
                 description: "The mode of the policy. In mode Observe, the steps are\
@@ -166,6 +168,7 @@ spec:
                   \ clock as failureTime."
                 format: "date-time"
                 maxLength: 64
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               steps:
                 description: "A copy of the policy's steps."
@@ -649,6 +652,7 @@ spec:
               completionTime:
                 description: "When the healing ended."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               conditions:
                 description: "Ready: all steps have succeeded, or the healing has\
@@ -660,6 +664,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -734,6 +739,10 @@ spec:
                 description: "The progress of each step of the spec."
                 items:
                   properties:
+                    attempted:
+                      description: "Whether the result of an attempt has been recorded\
+                        \ since the step, or its undoing, last started."
+                      type: "boolean"
                     message:
                       description: "The result of the step, or what it waits for."
                       type: "string"
@@ -759,11 +768,16 @@ spec:
                     startTime:
                       description: "When the step started."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     undoTime:
                       description: "When the operator started to undo the step."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
+                  required:
+                  - "name"
+                  - "phase"
                   type: "object"
                 maxItems: 8
                 type: "array"

@@ -60,6 +60,7 @@ spec:
                 lastTransitionTime:
                   description: "When the operator first saw this status."
                   format: "date-time"
+                  pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                   type: "string"
                 name:
                   description: "The member's name. An agent on a node has the node's\
@@ -95,9 +96,7 @@ spec:
               type: "object"
             maxItems: 100
             type: "array"
-            x-kubernetes-list-map-keys:
-            - "name"
-            x-kubernetes-list-type: "map"
+            x-kubernetes-list-type: "atomic"
         type: "object"
     served: true
     storage: true

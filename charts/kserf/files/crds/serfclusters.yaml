@@ -919,6 +919,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -964,6 +965,7 @@ spec:
                   lastTransitionTime:
                     description: "When this step started."
                     format: "date-time"
+                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                     type: "string"
                   message:
                     description: "What the operator is waiting for. Omitted if no\
@@ -1027,10 +1029,12 @@ spec:
                       lastRotationTime:
                         description: "When all members last switched to a new key."
                         format: "date-time"
+                        pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                         type: "string"
                       lastTransitionTime:
                         description: "When this phase started. Omitted in phase Idle."
                         format: "date-time"
+                        pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                         type: "string"
                       message:
                         description: "What the operator is waiting for, or why the\
@@ -1056,6 +1060,7 @@ spec:
                   \ it does about once per minute even if nothing changes. If this\
                   \ is more than two minutes ago, the status is stale."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               memberCounts:
                 description: "Number of members by status, as most of the sampled\
@@ -1113,6 +1118,7 @@ spec:
                     lastTransitionTime:
                       description: "When the operator first saw this status."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     name:
                       description: "The member's name. An agent on a node has the\
@@ -1143,9 +1149,7 @@ spec:
                   type: "object"
                 maxItems: 50
                 type: "array"
-                x-kubernetes-list-map-keys:
-                - "name"
-                x-kubernetes-list-type: "map"
+                x-kubernetes-list-type: "atomic"
               membersTruncated:
                 description: "True if members omits some members."
                 type: "boolean"
@@ -1172,6 +1176,7 @@ spec:
                   lastTransitionTime:
                     description: "When waitingFor last changed."
                     format: "date-time"
+                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                     type: "string"
                   total:
                     description: "All agents of the cluster."

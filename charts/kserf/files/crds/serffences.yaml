@@ -387,6 +387,7 @@ spec:
                 description: "When the fence was requested."
                 format: "date-time"
                 maxLength: 64
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               timeout:
                 description: "The timeout of the step."
@@ -430,6 +431,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -472,11 +474,18 @@ spec:
                 description: "When the delay last started again, because a block had\
                   \ ended."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               failureTime:
                 description: "The time since which the node had shown no sign of life\
                   \ when the machine was proven to be off."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
+                type: "string"
+              hookEndTime:
+                description: "When beforeRelease ended."
+                format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               hookMessage:
                 description: "The result of beforeRelease, once it has ended."
@@ -484,11 +493,13 @@ spec:
               hookStartTime:
                 description: "When beforeRelease started."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               leaseRenewTime:
                 description: "The renewTime of the node's Lease while the node is\
                   \ away. Another value shows that the machine runs."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               methods:
                 description: "The state of each method."
@@ -498,6 +509,7 @@ spec:
                       description: "When the running action started, or when the last\
                         \ Job or failed attempt ended."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     failures:
                       description: "The number of attempts in a row that may have\
@@ -516,6 +528,7 @@ spec:
                       description: "When the method reported On after another state.\
                         \ The delay starts again at this time."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     power:
                       description: "The power state that the method reported last."
@@ -528,6 +541,7 @@ spec:
                       description: "When the method was last asked to change the power\
                         \ state."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     running:
                       description: "The action that is in progress."
@@ -571,6 +585,7 @@ spec:
               phaseTime:
                 description: "When the phase started."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               provenBy:
                 description: "The index of the method that has proven that the machine\
@@ -581,14 +596,17 @@ spec:
                 description: "Since when too few API servers have been ready to turn\
                   \ this control plane node off."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               releaseTime:
                 description: "When the Leases, pods and volumes had been released."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               returnTime:
                 description: "When the node was first seen to be back."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               turnedOff:
                 description: "Whether a request of the operator may have turned the\

@@ -1609,6 +1609,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -1723,6 +1724,7 @@ spec:
                     lastTransitionTime:
                       description: "When diagnosis or blockedBy last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "The evidence for the diagnosis, or the limit that\

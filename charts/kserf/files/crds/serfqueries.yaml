@@ -286,6 +286,7 @@ spec:
                     lastTransitionTime:
                       description: "When the status of the condition last changed."
                       format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     message:
                       description: "A human-readable message that says what is wrong,\
@@ -433,6 +434,7 @@ spec:
               sendTime:
                 description: "When the query was sent."
                 format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               sentBy:
                 description: "The member that the query was sent from."

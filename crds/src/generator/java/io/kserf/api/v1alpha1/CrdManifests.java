@@ -65,13 +65,14 @@ final class CrdManifests {
   private static final Set<String> INT64 =
       Set.of("observedGeneration", "lamportTime", "tolerationSeconds");
 
-  /** Lists whose entries have an identity: server-side apply then merges them by it. */
+  /**
+   * Lists whose entries have an identity: server-side apply then merges them by it. Lists of
+   * members have one writer, and their managed fields would double their size.
+   */
   private static final Map<String, List<String>> MAP_LISTS =
       Map.of(
           "conditions",
           List.of("type"),
-          "members",
-          List.of("name"),
           "ports",
           List.of("name"),
           "env",
@@ -84,6 +85,13 @@ final class CrdManifests {
    * are replaced as a whole, like the tolerations of a pod.
    */
   private static final Set<String> SETS = Set.of("names", "nodeLabelsAsTags", "additional");
+
+  /**
+   * The API server accepts times that Java cannot parse, and one unreadable object would stop the
+   * watch of its kind.
+   */
+  private static final String JAVA_INSTANT =
+      "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$";
 
   private CrdManifests() {}
 
@@ -199,6 +207,9 @@ final class CrdManifests {
   private static void finish(String name, JSONSchemaProps schema) {
     if ("integer".equals(schema.getType())) {
       schema.setFormat(INT64.contains(name) ? "int64" : "int32");
+    }
+    if ("date-time".equals(schema.getFormat())) {
+      schema.setPattern(JAVA_INSTANT);
     }
     if ("array".equals(schema.getType())) {
       var items = schema.getItems().getSchema();

@@ -264,7 +264,7 @@ final class HealingBudget {
     var status = HealingPlanner.statusOf(healing);
     var steps = healing.getSpec().steps();
     return status.outcome() != HealingOutcome.RECOVERED
-        || IntStream.range(0, Math.min(steps.size(), status.steps().size()))
+        || IntStream.range(0, status.steps().size())
             .anyMatch(i -> hasCooldown(steps.get(i)) && status.steps().get(i).startTime() != null);
   }
 

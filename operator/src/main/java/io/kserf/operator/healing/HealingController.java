@@ -40,6 +40,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes one pass over a SerfHealing, with at most one attempt at a step. {@link HealingPlanner}
@@ -51,9 +53,12 @@ import java.util.random.RandomGenerator;
  * continues from there. If the healing is deleted, its steps are undone.
  */
 final class HealingController {
+  private static final Logger LOG = LoggerFactory.getLogger(HealingController.class);
+
   /** How long a finished healing still corrects taints that another client brings back. */
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
 
+  private static final Duration MALFORMED_REMINDER = Duration.ofMinutes(10);
   private static final Duration SOON = Duration.ofMillis(200);
 
   private static final Duration FOLLOW_UP_WHEN_BACK = Duration.ofSeconds(2);
@@ -86,6 +91,13 @@ final class HealingController {
   HealingEffect start(SerfHealing healing) {
     if (!leadership.leads()) {
       return new Wait(Leadership.RECHECK_INTERVAL);
+    }
+    if (!HealingPlanner.isWellFormed(healing)) {
+      LOG.warn(
+          "SerfHealing {} is ignored, because its steps are malformed: delete it, and remove its taints and its cordon from node {}",
+          healing.getMetadata().getName(),
+          healing.getSpec().node().name());
+      return healing.isMarkedForDeletion() ? new Archive() : new Wait(MALFORMED_REMINDER);
     }
     if (healing.isMarkedForDeletion()) {
       return HealingPlanner.isActive(healing) ? confirmEnd(healing) : new Archive();
@@ -151,7 +163,7 @@ final class HealingController {
                     NodeMarks.of(node).isHeldBy(healing, step)
                             || (step.replacePods() != null
                                 && healing.getSpec().mode() == Mode.ENFORCE)
-                        ? new StepStatus(step.title(), StepPhase.DONE, null, clock.instant(), null)
+                        ? StepStatus.of(step.title(), StepPhase.DONE, clock.instant())
                         : HealingPlanner.pending(step))
             .toList();
     var status = SerfHealingStatusBuilder.builder(SerfHealingStatus.empty()).steps(steps).build();
@@ -205,7 +217,7 @@ final class HealingController {
 
   private static boolean isAtFirstAttempt(SerfHealing healing) {
     var first = HealingPlanner.statusOf(healing).steps().getFirst();
-    return first.phase() == StepPhase.RUNNING && first.message() == null;
+    return first.phase() == StepPhase.RUNNING && !first.attempted();
   }
 
   /**

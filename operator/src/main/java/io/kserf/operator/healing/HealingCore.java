@@ -89,11 +89,13 @@ final class HealingCore {
   }
 
   /**
-   * Makes one pass over the objects that the watches have.
+   * Makes one pass over the objects that the watches have. The policies ignore malformed healings,
+   * which would otherwise stop them.
    *
    * @param nodes by name
    */
-  Pass run(List<SerfHealingPolicy> policies, DiffableMap<Node> nodes, List<SerfHealing> healings) {
+  Pass run(List<SerfHealingPolicy> policies, DiffableMap<Node> nodes, List<SerfHealing> watched) {
+    var healings = watched.stream().filter(HealingPlanner::isWellFormed).toList();
     var keys = policies.stream().map(Key::of).toList();
     for (var key : List.copyOf(controllers.keySet())) {
       if (!keys.contains(key)) {
@@ -141,7 +143,7 @@ final class HealingCore {
         .map(PolicyController.Result::findings);
   }
 
-  /** A malformed object stops only its own policy, whose status reports the error. */
+  /** An unexpected error stops only its own policy, whose status reports the error. */
   private Report run(
       SerfHealingPolicy policy, DiffableMap<Node> nodes, List<SerfHealing> healings) {
     try {

@@ -122,6 +122,15 @@ final class HealingPlanner {
     return Objects.requireNonNullElse(healing.getStatus(), SerfHealingStatus.empty());
   }
 
+  /** Only a healing that was written or edited by hand can be malformed. */
+  static boolean isWellFormed(SerfHealing healing) {
+    var steps = healing.getSpec().steps();
+    var progress = statusOf(healing).steps();
+    return steps.stream().allMatch(step -> step.actions().count() == 1)
+        && (progress.isEmpty() || progress.size() == steps.size())
+        && progress.stream().allMatch(step -> step.phase() != null);
+  }
+
   /** Backup tools restore a healing without its owner and its status, so it cannot continue. */
   static boolean belongsTo(SerfHealing healing, SerfHealingPolicy policy) {
     return healing.getSpec().policy().uid().equals(policy.getMetadata().getUid())
@@ -210,7 +219,7 @@ final class HealingPlanner {
         progress.set(i, pending(steps.get(i)));
       } else if (steps.get(i).replacePods() != null) {
         // Some pods may still be detached, and a pending step would not be undone.
-        progress.set(i, new StepStatus(step.name(), StepPhase.RUNNING, null, now, null));
+        progress.set(i, StepStatus.of(step.name(), StepPhase.RUNNING, now));
       }
     }
   }
@@ -253,7 +262,7 @@ final class HealingPlanner {
           POLL_INTERVAL);
     }
     if (progress.get(index).phase() != StepPhase.RUNNING || hasTimedOutWhileHeld(index, verdict)) {
-      progress.set(index, new StepStatus(step.title(), StepPhase.RUNNING, null, now, null));
+      progress.set(index, StepStatus.of(step.title(), StepPhase.RUNNING, now));
     }
     return act(Operation.EXECUTE, index);
   }
@@ -333,7 +342,8 @@ final class HealingPlanner {
     var step = progress.get(index);
     if (step.phase() != StepPhase.REVERTING) {
       progress.set(
-          index, new StepStatus(step.name(), StepPhase.REVERTING, null, step.startTime(), now));
+          index,
+          new StepStatus(step.name(), StepPhase.REVERTING, null, step.startTime(), now, false));
     }
     return act(operation, index);
   }
@@ -365,7 +375,8 @@ final class HealingPlanner {
             state,
             detail.isEmpty() ? null : detail,
             step.startTime(),
-            step.undoTime()));
+            step.undoTime(),
+            true));
     long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(
@@ -379,7 +390,7 @@ final class HealingPlanner {
 
   /** Withdraws the start of the first step, because another control plane node is being healed. */
   Decision yieldTo(Blocker blocker, Duration pause) {
-    progress.replaceAll(step -> new StepStatus(step.name(), StepPhase.PENDING, null, null, null));
+    progress.replaceAll(step -> StepStatus.of(step.name(), StepPhase.PENDING, null));
     return new Decision(blocked(blocker).status(), Optional.empty(), pause);
   }
 
@@ -396,7 +407,7 @@ final class HealingPlanner {
   }
 
   private Decision skip(int index, StepPhase state, @Nullable String why) {
-    progress.set(index, new StepStatus(steps.get(index).title(), state, why, now, null));
+    progress.set(index, new StepStatus(steps.get(index).title(), state, why, now, null, false));
     return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 
@@ -446,7 +457,7 @@ final class HealingPlanner {
   }
 
   static StepStatus pending(HealingStep step) {
-    return new StepStatus(step.title(), StepPhase.PENDING, null, null, null);
+    return StepStatus.of(step.title(), StepPhase.PENDING, null);
   }
 
   private static boolean isUnderWay(StepStatus step) {

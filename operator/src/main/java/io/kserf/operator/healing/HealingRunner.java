@@ -286,11 +286,12 @@ public final class HealingRunner {
     private void runPass() {
       var pause = Leadership.RECHECK_INTERVAL;
       try {
+        boolean wereComplete = isComplete(policies) && isComplete(healings);
         var watchedHealings = healings.list().toList();
         var watchedPolicies =
             policies.list().sorted(Comparator.comparing(ResourceNames::nameOf)).toList();
         // A cache is empty until its first list has succeeded, and again when the operator stops.
-        if (isComplete(policies) && isComplete(healings)) {
+        if (wereComplete && isComplete(policies) && isComplete(healings)) {
           runPass(watchedPolicies, watchedHealings);
           pause = lastPass.nextIn();
         }

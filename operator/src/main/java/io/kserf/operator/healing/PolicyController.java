@@ -15,7 +15,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
-import io.kserf.operator.healing.steps.DrainAnnouncer;
+import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -323,7 +323,7 @@ final class PolicyController {
             spec, nodes, tracked, down, uid -> mayGetStep(spec, active.get(HealingKey.down(uid))));
     drained =
         findings.examined().stream()
-            .filter(it -> DrainAnnouncer.isDrained(it.node()))
+            .filter(it -> NodeMarks.of(it.node()).isDrained())
             .map(NodeHealth::name)
             .toList();
     return findings;

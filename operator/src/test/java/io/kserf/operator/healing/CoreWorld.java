@@ -91,7 +91,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   Instant now = START;
   HealingCore.Pass pass = HealingCore.Pass.NONE;
 
-  private final HealingCore core = new HealingCore(this, this, () -> now);
+  private HealingCore core = new HealingCore(this, this, () -> now);
   private final Map<String, Lease> leases = new HashMap<>();
   private final List<Runnable> answers = new ArrayList<>();
   private AgentReports reports = AgentReports.NONE;
@@ -234,6 +234,12 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
       case HealingEffect.Attempt(var operation, var request, var then) ->
           perform(then.apply(attempt(operation, request)), healing);
     }
+  }
+
+  void restartOperator() {
+    core = new HealingCore(this, this, () -> now);
+    answers.clear();
+    leases.values().forEach(core.leases()::observe);
   }
 
   private StepOutcome attempt(HealingPlanner.Operation operation, StepRequest request) {

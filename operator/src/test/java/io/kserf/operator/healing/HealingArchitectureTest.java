@@ -1,5 +1,11 @@
 package io.kserf.operator.healing;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 
@@ -8,7 +14,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.time.Instant;
+import io.kserf.rpc.RpcClient;
+import java.time.Clock;
 
 /** The simulator can run the core only while the core leaves I/O, threads and time to others. */
 @AnalyzeClasses(
@@ -17,12 +24,27 @@ import java.time.Instant;
 class HealingArchitectureTest {
   private static final String CORE =
       ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
-          + "|Verdicts|Pod(Readiness|Changes|Replacement)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
+          + "|Verdicts|Pod(Readiness|Changes|Replacement)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome|Request)|HookRequest"
           + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|MethodRequests|TurnOff"
           + "|DegradedConditions|Healing(Key|Factory)|AbandonedLeases|PowerResult|VerifiedSecrets)(\\$.*)?";
 
+  /** The values and pure functions of the operator's other packages that the core may use. */
+  private static final String PURE =
+      ".*\\.(conditions\\.\\w+|membership\\.\\w+|Agent(Report|Reports|Sample)|PortProbeResult|Leadership"
+          + "|ClusterNode|DiffableMap|Digest|Json|ResourceNames|ResetReadiness|FencePreflight\\$Summary)(\\$.*)?";
+
   @ArchTest
-  static final ArchRule theCoreUsesNoClientThreadOrSystemClock =
+  static final ArchRule theCoreUsesNoOtherPartOfTheOperator =
+      noClasses()
+          .that()
+          .haveNameMatching(CORE)
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.kserf.operator..")
+                  .and(not(nameMatching(CORE).or(nameMatching(PURE)))));
+
+  @ArchTest
+  static final ArchRule theCoreUsesNoClientFileOrThread =
       noClasses()
           .that()
           .haveNameMatching(CORE)
@@ -31,14 +53,23 @@ class HealingArchitectureTest {
           .resideInAnyPackage(
               "io.fabric8.kubernetes.client..",
               "io.javaoperatorsdk..",
-              "io.kserf.operator.kubernetes.apiserver..",
+              "java.io..",
               "java.net..",
+              "java.nio..",
               "java.util.concurrent..")
           .orShould()
           .dependOnClassesThat()
-          .areAssignableTo(Thread.class)
-          .orShould()
-          .callMethod(Instant.class, "now");
+          .belongToAnyOf(Thread.class, System.class, Clock.class, RpcClient.class);
+
+  @ArchTest
+  static final ArchRule theCoreReadsNoSystemClock =
+      noClasses()
+          .that()
+          .haveNameMatching(CORE)
+          .should()
+          .callMethodWhere(
+              target(name("now").or(name("system")))
+                  .and(target(owner(resideInAPackage("java.time")))));
 
   @ArchTest
   static final ArchRule theCoreTakesNoLock =

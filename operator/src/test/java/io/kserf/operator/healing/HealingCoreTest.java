@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.HealingStepBuilder;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
@@ -25,7 +29,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class HealingCoreTest {
   private static final String CORDON = "EXECUTE cordon n1";
@@ -316,6 +324,56 @@ class HealingCoreTest {
     world.restore("n1");
     world.runFor(10);
     assertThat(world.attempts).containsExactly(CORDON);
+  }
+
+  static Stream<Consumer<SerfHealing>> damages() {
+    var cordoned = StepStatus.of("cordon", StepPhase.DONE, Instant.EPOCH);
+    var withoutAction = HealingStepBuilder.builder().build();
+    return Stream.of(
+        it -> setProgress(it, List.of(cordoned)),
+        it -> setProgress(it, List.of(cordoned, cordoned, cordoned)),
+        it -> setProgress(it, List.of(cordoned, StepStatus.of("evict", null, null))),
+        it ->
+            it.setSpec(
+                SerfHealingSpecBuilder.builder(it.getSpec())
+                    .steps(List.of(withoutAction, withoutAction))
+                    .build()));
+  }
+
+  private static void setProgress(SerfHealing healing, List<StepStatus> steps) {
+    healing.setStatus(SerfHealingStatusBuilder.builder(healing.getStatus()).steps(steps).build());
+  }
+
+  @ParameterizedTest
+  @MethodSource("damages")
+  void aMalformedHealingStopsNoOtherAndCanBeDeleted(Consumer<SerfHealing> damage) {
+    var malformed = startHealing();
+    damage.accept(malformed);
+    world.restore("n1");
+    world.runFor(10);
+    world.lose("n2");
+    world.runFor(5);
+    assertThat(world.attempts).containsExactly(CORDON, "EXECUTE cordon n2");
+
+    malformed.getMetadata().setDeletionTimestamp(world.now.toString());
+    world.runFor(1);
+    assertThat(malformed.getFinalizers()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatWasDownGetsNoTimeToRebootAfterTheOperatorAndAllAgentsHaveRestarted() {
+    world = new CoreWorld("steps: []");
+    world.lose("n1");
+    world.runFor(10);
+    world.setCondition("n1", "Ready", "Unknown", "NodeStatusUnknown");
+    world.members.remove("n1");
+    world.restartOperator();
+
+    world.runFor(1);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.UNCONFIRMED);
+    world.runFor(15);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.NODE_DOWN);
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.NODE_DOWN);
   }
 
   @Test

@@ -37,7 +37,7 @@ class HealingMetricsTest {
   private void advanceTo(StepPhase state) {
     var status =
         SerfHealingStatusBuilder.builder()
-            .steps(List.of(new StepStatus("cordon", state, null, FAILED, null)))
+            .steps(List.of(StepStatus.of("cordon", state, FAILED)))
             .build();
     metrics.recordTimes(healing, status, FAILED.plusSeconds(7));
     healing.setStatus(status);

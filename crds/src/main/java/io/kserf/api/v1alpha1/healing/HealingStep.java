@@ -101,12 +101,18 @@ public record HealingStep(
   /** Returns the action field that is set. */
   @JsonIgnore
   public Action action() {
-    return Stream.<@Nullable Action>of(
-            taint, cordon, event, replacePods, evict, job, webhook, fence, deleteMachine)
-        .flatMap(Stream::ofNullable)
+    return actions()
         .findFirst()
         .orElseThrow(
             () -> new IllegalStateException("admission accepted a step without an action"));
+  }
+
+  /** Returns all action fields that are set. A valid step has exactly one. */
+  @JsonIgnore
+  public Stream<Action> actions() {
+    return Stream.<@Nullable Action>of(
+            taint, cordon, event, replacePods, evict, job, webhook, fence, deleteMachine)
+        .flatMap(Stream::ofNullable);
   }
 
   /** Describes the action in a few words. Steps with the same effect have the same title. */

@@ -45,6 +45,13 @@ public final class SerfFence extends CustomResource<SerfFenceSpec, SerfFenceStat
         getStatus(), () -> SerfFenceStatusBuilder.builder().build());
   }
 
+  /** Backup tools restore the label of a finished fence, but not its status. */
+  @JsonIgnore
+  public boolean isFinished() {
+    return statusOrEmpty().phase() == SerfFenceStatus.Phase.DONE
+        || getMetadata().getLabels().containsKey(SerfHealing.FINISHED_LABEL);
+  }
+
   /** Whether a user has set {@link #TAKEN_OVER_ANNOTATION}. */
   @JsonIgnore
   public boolean isTakenOver() {

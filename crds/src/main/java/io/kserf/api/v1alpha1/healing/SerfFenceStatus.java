@@ -50,6 +50,7 @@ public record SerfFenceStatus(
             "The index of the method that has proven that the machine is off, from 0. Not set if a user has confirmed it.")
         @Nullable Integer provenBy,
     @JsonPropertyDescription("When beforeRelease started.") @Nullable Instant hookStartTime,
+    @JsonPropertyDescription("When beforeRelease ended.") @Nullable Instant hookEndTime,
     @JsonPropertyDescription("The result of beforeRelease, once it has ended.")
         @Nullable String hookMessage,
     @JsonPropertyDescription("When the Leases, pods and volumes had been released.")

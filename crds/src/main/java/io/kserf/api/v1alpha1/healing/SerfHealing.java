@@ -30,7 +30,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalSelectableField(jsonPath = ".spec.node.name")
 @AdditionalSelectableField(jsonPath = ".spec.policy.name")
 public final class SerfHealing extends CustomResource<SerfHealingSpec, SerfHealingStatus> {
-  /** The label of a finished healing. */
+  /** The label of a finished healing or fence. */
   public static final String FINISHED_LABEL = "kserf.io/finished";
 
   private static final long serialVersionUID = 1L;

@@ -3,6 +3,7 @@ package io.kserf.api.v1alpha1.healing;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.common.HasConditions;
@@ -52,15 +53,27 @@ public record SerfHealingStatus(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record StepStatus(
-      @JsonPropertyDescription("The step in a few words.") String name,
+      @JsonPropertyDescription("The step in a few words.") @Required String name,
       @JsonPropertyDescription(
               "Pending: not started yet. Running: in progress until it succeeds or its timeout is over. Done: succeeded. AlreadyPresent: its effect existed before, and stays. Failed: not done in time. Reverting: being undone. Reverted: undone. DryRun: not done, because the policy only observes.")
+          @Required
           StepPhase phase,
       @JsonPropertyDescription("The result of the step, or what it waits for.")
           @Nullable String message,
       @JsonPropertyDescription("When the step started.") @Nullable Instant startTime,
       @JsonPropertyDescription("When the operator started to undo the step.")
-          @Nullable Instant undoTime) {
+          @Nullable Instant undoTime,
+      @JsonPropertyDescription(
+              "Whether the result of an attempt has been recorded since the step, or its undoing, last started.")
+          @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+          boolean attempted) {
+    /**
+     * Returns a step that has just entered this phase, and has neither an attempt nor a message.
+     */
+    public static StepStatus of(String name, StepPhase phase, @Nullable Instant startTime) {
+      return new StepStatus(name, phase, null, startTime, null, false);
+    }
+
     /** When the step's latest operation started: its undoing, or else its execution. */
     public @Nullable Instant operationStartTime() {
       return undoTime == null ? startTime : undoTime;

@@ -184,8 +184,8 @@ class HealingInterruptedIT {
           var forgotten =
               List.of(
                   steps.getFirst(),
-                  new StepStatus(event.name(), StepPhase.RUNNING, null, event.startTime(), null),
-                  new StepStatus(steps.getLast().name(), StepPhase.PENDING, null, null, null));
+                  StepStatus.of(event.name(), StepPhase.RUNNING, event.startTime()),
+                  StepStatus.of(steps.getLast().name(), StepPhase.PENDING, null));
           current.setStatus(
               SerfHealingStatusBuilder.builder(current.getStatus()).steps(forgotten).build());
           healing.fixture.client.resource(current).updateStatus();

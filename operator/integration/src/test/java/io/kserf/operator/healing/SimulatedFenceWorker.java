@@ -110,12 +110,15 @@ final class SimulatedFenceWorker {
               it -> Objects.equals(it.getStatus(), current.getStatus()),
               it -> it.setStatus(status),
               then);
-      case SetFinalizer(var current, var isPresent, var then) ->
+      case SetFinalizer change ->
           edit(
-              it -> ResourceNames.versionOf(it) == ResourceNames.versionOf(current),
-              it ->
-                  it.getMetadata().setFinalizers(isPresent ? List.of(Fences.FINALIZER) : List.of()),
-              then);
+              it -> ResourceNames.versionOf(it) == ResourceNames.versionOf(change.fence()),
+              it -> {
+                it.getMetadata()
+                    .setFinalizers(change.isPresent() ? List.of(Fences.FINALIZER) : List.of());
+                it.getMetadata().getLabels().putAll(change.labels());
+              },
+              change.then());
       case Power power ->
           operator.process.after(
               machine.bmc.responseTime(), () -> perform(power.then().apply(askBmc(power))));

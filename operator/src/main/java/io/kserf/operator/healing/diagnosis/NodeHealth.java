@@ -43,6 +43,9 @@ public record NodeHealth(
   /** The type of the node condition that exists while a node is degraded. */
   public static final String DEGRADED_CONDITION = "SerfDegraded";
 
+  /** The type of the node condition that is False once a node is diagnosed as down. */
+  public static final String REACHABLE_CONDITION = "SerfReachable";
+
   public String name() {
     return node.getMetadata().getName();
   }
@@ -105,6 +108,12 @@ public record NodeHealth(
   /** See {@link GrayFailure#silentAddresses}. */
   public List<String> silentAddresses() {
     return grayFailure.map(GrayFailure::silentAddresses).orElse(List.of());
+  }
+
+  /** Whether this or an earlier operator has diagnosed the node as down, and not seen it since. */
+  static boolean isReportedDown(Node node) {
+    return node.getStatus().getConditions().stream()
+        .anyMatch(it -> REACHABLE_CONDITION.equals(it.getType()) && "False".equals(it.getStatus()));
   }
 
   /** Whether this or an earlier operator has set the condition. */

@@ -423,7 +423,10 @@ public final class NodeMonitor {
       agentsByZone.computeIfAbsent(NodeHealth.zoneOf(node), _ -> new HashSet<>()).add(name);
     }
     var member = observers.memberOf(node);
-    boolean hasFailed = history.member == MemberState.FAILED || beingHealed.contains(history.uid);
+    boolean hasFailed =
+        history.member == MemberState.FAILED
+            || beingHealed.contains(history.uid)
+            || NodeHealth.isReportedDown(node);
     var state = observers.isEmpty() ? history.member : member.state(hasFailed);
     boolean isJustLost = history.observeMember(state, inputs.now());
     return history.ignoresMember

@@ -29,7 +29,8 @@ final class Observers {
     /**
      * Agents that have restarted do not list a member that failed before.
      *
-     * @param hasFailed whether the operator or a healing remembers that the member has failed
+     * @param hasFailed whether the operator, a healing or the Node remembers that the member has
+     *     failed
      */
     MemberState state(boolean hasFailed) {
       if (reports.isEmpty()) {

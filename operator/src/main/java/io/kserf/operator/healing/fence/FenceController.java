@@ -24,6 +24,7 @@ import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one pass over a SerfFence. It does no I/O, and returns {@link FenceEffect}s instead, so
@@ -42,7 +44,8 @@ import java.util.random.RandomGenerator;
  *       only while the {@link FenceGate} is open, see {@link TurnOff}. From then on, the fence
  *       needs neither its healing nor its policy: it finds out what has happened, and finishes.
  *   <li>Nothing is released without a proof that the machine is off. A device is asked again before
- *       each release, and a renewal of the node's Lease voids any proof.
+ *       each release, and a renewal of the node's Lease voids any proof. An old proof that cannot
+ *       be read again counts only while the node is diagnosed as down.
  *   <li>A machine is turned on if, and only if, a request of this fence may have turned it off.
  *   <li>No phase has a time limit. {@link Fences#problemOf} raises the alerts.
  * </ul>
@@ -51,6 +54,12 @@ public final class FenceController {
   private static final Duration KEPT_FOR = Duration.ofDays(7);
 
   private static final Duration VOLUME_POLL = Duration.ofSeconds(2);
+
+  /**
+   * How long the word of a Job, a webhook or a user is enough. A restore of etcd takes longer. It
+   * can bring back the proof and the old Lease of a machine that has been in use again for hours.
+   */
+  private static final Duration PROOF_LIFETIME = Duration.ofMinutes(1);
 
   private final InstantSource clock;
   private final FencePass pass;
@@ -90,7 +99,7 @@ public final class FenceController {
     if (!hasCapacity && !Fences.hasFinalizer(fence)) {
       return new Wait(Duration.ofMillis(inputs.random().nextLong(200, 2_000)));
     }
-    if (status.phase() != Phase.DONE) {
+    if (!fence.isFinished()) {
       return new Observe(seen -> new FenceController(fence, seen, inputs).proceed());
     }
     if (Fences.hasFinalizer(fence)) {
@@ -131,7 +140,10 @@ public final class FenceController {
       return stopRelease();
     }
     if (!(pass.status.provenBy() instanceof Integer method) || pass.isConfirmed()) {
-      return release();
+      return releaseByProofOf(pass.status.phaseTime());
+    }
+    if (!methods.isDevice(method)) {
+      return releaseByProofOf(methods.state(method).requestTime());
     }
     return requests.readAll(
         List.of(method),
@@ -147,6 +159,16 @@ public final class FenceController {
                       + methods.problems()
                       + pass.howToConfirm());
         });
+  }
+
+  private FenceEffect releaseByProofOf(@Nullable Instant proofTime) {
+    var now = clock.instant();
+    return Fences.ageOf(proofTime, now).compareTo(PROOF_LIFETIME) < 0
+            || pass.inputs.evidence().get().filter(it -> it.isDown(now)).isPresent()
+        ? release()
+        : pass.waitFor(
+            WaitingFor.PROOF,
+            "the proof that the machine is off is old, so the release waits until the policy diagnoses the node as down");
   }
 
   /**
@@ -171,7 +193,7 @@ public final class FenceController {
 
   private FenceEffect runHook(BooleanSupplier mayAct) {
     if (!(pass.spec.fence().beforeRelease() instanceof Fence.Hook hook)
-        || pass.status.hookMessage() != null) {
+        || pass.status.hookEndTime() != null) {
       return taint(mayAct);
     }
     if (pass.status.hookStartTime() == null) {
@@ -192,6 +214,7 @@ public final class FenceController {
                 "beforeRelease: " + outcome.detail(),
                 outcome.pauseAfter(pass.timeInPhase()));
           }
+          pass.status.hookEndTime(clock.instant());
           return pass.cancelJobs(pass::saveAndRepeat);
         });
   }

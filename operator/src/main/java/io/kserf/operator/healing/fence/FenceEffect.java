@@ -5,12 +5,14 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.operator.healing.steps.HookRequest;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -49,7 +51,12 @@ public sealed interface FenceEffect {
 
   /** Adds or removes the finalizer. The request fails if the fence has changed. */
   record SetFinalizer(SerfFence fence, boolean isPresent, Function<SerfFence, FenceEffect> then)
-      implements FenceEffect {}
+      implements FenceEffect {
+    /** The labels to add in the same request. */
+    public Map<String, String> labels() {
+      return fence.isFinished() ? Map.of(SerfHealing.FINISHED_LABEL, "true") : Map.of();
+    }
+  }
 
   /** Sends a request to a method, or checks on its Job. */
   record Power(

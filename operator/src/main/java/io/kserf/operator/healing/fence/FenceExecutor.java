@@ -118,7 +118,8 @@ public final class FenceExecutor {
       HookRequest request,
       KubernetesClient client) {
     var name = device.secretRef().nameFor(request.node());
-    if (!(request.readSecret(name, client).orElse(null) instanceof Secret secret)) {
+    var resource = client.secrets().inNamespace(request.namespace()).withName(name);
+    if (!(UrgentRequests.send(resource::get) instanceof Secret secret)) {
       var why = "Secret %s does not exist in namespace %s".formatted(name, request.namespace());
       return PowerResult.of(PowerResult.Kind.REFUSED, why, false);
     }

@@ -157,8 +157,7 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
           recordChanges(current, status, client);
           effect = then.apply(written);
         }
-        case SetFinalizer(var current, var isPresent, var then) ->
-            effect = then.apply(setFinalizer(current, isPresent, context));
+        case SetFinalizer change -> effect = change.then().apply(setFinalizer(change, context));
         case Power(var method, var action, var node, var request, var then) ->
             effect = then.apply(executor.power(method, action, node, request, patient));
         case RunHook(var hook, var request, var then) ->
@@ -197,11 +196,11 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
   }
 
   /** Writes through the SDK, so that the next pass has the result. */
-  private static SerfFence setFinalizer(
-      SerfFence fence, boolean isPresent, Context<SerfFence> context) {
+  private static SerfFence setFinalizer(SetFinalizer change, Context<SerfFence> context) {
+    var fence = change.fence();
     var finalizers = new ArrayList<>(fence.getFinalizers());
     finalizers.remove(Fences.FINALIZER);
-    if (isPresent) {
+    if (change.isPresent()) {
       finalizers.add(Fences.FINALIZER);
     }
     var patch =
@@ -212,7 +211,9 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
                     "resourceVersion",
                     fence.getMetadata().getResourceVersion(),
                     "finalizers",
-                    finalizers)));
+                    finalizers,
+                    "labels",
+                    change.labels())));
     var resource = context.getClient().resource(fence);
     return context
         .resourceOperations()

@@ -42,7 +42,9 @@ final class CordonExecutor implements StepExecutor {
   public StepOutcome undo(StepRequest request) {
     var outcome = nodes.undo(request);
     if (outcome instanceof StepOutcome.Completed
-        && request.readNode(client).filter(node -> !DrainAnnouncer.isDrained(node)).isPresent()) {
+        && NodeMarkExecutor.readNode(request, client)
+            .filter(node -> !NodeMarks.of(node).isDrained())
+            .isPresent()) {
       // DrainAnnouncer.sendChanges misses a node that was announced but never cordoned.
       new DrainAnnouncer(request.healing().getSpec().clusterRef(), client)
           .sendUndrain(request.node());

@@ -38,12 +38,6 @@ public final class DrainAnnouncer {
     this.eventClient = new SerfEventClient(cluster, client);
   }
 
-  /** Whether a node accepts no new pods, or a user has announced its drain by the annotation. */
-  public static boolean isDrained(Node node) {
-    return Boolean.TRUE.equals(node.getSpec().getUnschedulable())
-        || "true".equals(node.getMetadata().getAnnotations().get("kserf.io/drain"));
-  }
-
   /**
    * Sends event {@code drain}, unless that was done before.
    *
@@ -83,7 +77,7 @@ public final class DrainAnnouncer {
     long end = System.nanoTime() + TIME_LIMIT.toNanos();
     for (var node : nodes) {
       var name = node.getMetadata().getName();
-      boolean isDrained = isDrained(node);
+      boolean isDrained = NodeMarks.of(node).isDrained();
       boolean wasDrained = previouslyDrained.contains(name);
       boolean isSent =
           isDrained != wasDrained

@@ -3,7 +3,6 @@ package io.kserf.operator.healing.steps;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
-import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.WaitingFor;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.api.v1alpha1.healing.StepPhase;
@@ -29,7 +28,7 @@ public final class FenceStep {
   public static Optional<StepOutcome> outcomeOf(StepRequest request, List<SerfFence> fences) {
     return fences.stream()
         .filter(fence -> fence.getSpec().node().equals(request.healing().getSpec().node()))
-        .filter(fence -> fence.statusOrEmpty().phase() != Phase.DONE)
+        .filter(fence -> !fence.isFinished())
         .findFirst()
         .map(FenceStep::outcomeOf);
   }
@@ -79,7 +78,7 @@ public final class FenceStep {
             spec.clusterRef(),
             spec.evidence(),
             request.clock().instant(),
-            healing.getStatus().steps().get(request.index()).message() != null,
+            healing.getStatus().steps().get(request.index()).attempted(),
             StepDelays.of(spec.steps(), request.index()).toMillis() + "ms",
             request.step().timeout(),
             Objects.requireNonNull(request.step().fence())));

@@ -1,17 +1,13 @@
 package io.kserf.operator.healing.steps;
 
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -58,11 +54,5 @@ public record HookRequest(
   HookRequest unconditional() {
     return new HookRequest(
         owner, key, policy, namespace, node, evidence, variables, startTime, timeout, () -> true);
-  }
-
-  /** Reads a Secret in {@link #namespace}; empty if it does not exist. */
-  public Optional<Secret> readSecret(String name, KubernetesClient client) {
-    return Optional.ofNullable(
-        UrgentRequests.send(client.secrets().inNamespace(namespace).withName(name)::get));
   }
 }

@@ -43,7 +43,7 @@ final class MachineExecutor implements StepExecutor {
   @Override
   public StepOutcome execute(StepRequest request) {
     var version = Optional.ofNullable(client.getApiGroup(GROUP)).map(MachineExecutor::versionOf);
-    var node = request.readNode(client);
+    var node = NodeMarkExecutor.readNode(request, client);
     var machine =
         node.flatMap(
             existingNode ->

@@ -37,8 +37,7 @@ public final class NodeMarkExecutor implements StepExecutor {
   @Override
   public StepOutcome execute(StepRequest request) {
     try {
-      return request
-          .readNode(client)
+      return readNode(request, client)
           .map(
               node ->
                   apply(
@@ -58,8 +57,7 @@ public final class NodeMarkExecutor implements StepExecutor {
   @Override
   public StepOutcome undo(StepRequest request) {
     try {
-      return request
-          .readNode(client)
+      return readNode(request, client)
           .map(
               node ->
                   apply(
@@ -157,5 +155,12 @@ public final class NodeMarkExecutor implements StepExecutor {
         .nodes()
         .resource(node)
         .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+  }
+
+  /** Reads the healing's Node; empty if it was deleted, or if another Node has its name. */
+  static Optional<Node> readNode(StepRequest request, KubernetesClient client) {
+    var node = request.healing().getSpec().node();
+    return Optional.ofNullable(UrgentRequests.send(client.nodes().withName(node.name())::get))
+        .filter(found -> found.getMetadata().getUid().equals(node.uid()));
   }
 }

@@ -68,6 +68,11 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
         Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
   }
 
+  /** Whether the node accepts no new pods, or a user has announced its drain by the annotation. */
+  public boolean isDrained() {
+    return isCordoned || "true".equals(annotations.get("kserf.io/drain"));
+  }
+
   /** The taint that a step adds; empty if it adds none. */
   private static Optional<NodeTaint> taintOf(HealingStep step) {
     return Optional.ofNullable(step.taint());

@@ -29,7 +29,7 @@ public final class StepExecutors {
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
         () -> {
-          if (request.readNode(client).isEmpty()) {
+          if (NodeMarkExecutor.readNode(request, client).isEmpty()) {
             return new StepOutcome.Postponed("the node is gone");
           }
           return request.isOutdated()

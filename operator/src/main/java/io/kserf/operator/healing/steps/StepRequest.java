@@ -1,18 +1,14 @@
 package io.kserf.operator.healing.steps;
 
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.kubernetes.Digest;
-import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.conditions.Durations;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -69,12 +65,6 @@ public record StepRequest(
         startTime,
         Durations.parse(step().timeout()),
         () -> !isOutdated());
-  }
-
-  /** Reads the healing's Node; empty if it was deleted, or if another Node has its name. */
-  Optional<Node> readNode(KubernetesClient client) {
-    return Optional.ofNullable(UrgentRequests.send(() -> client.nodes().withName(node()).get()))
-        .filter(found -> found.getMetadata().getUid().equals(healing.getSpec().node().uid()));
   }
 
   /**

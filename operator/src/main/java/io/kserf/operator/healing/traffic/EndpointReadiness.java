@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -16,13 +15,11 @@ import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +34,6 @@ import org.slf4j.LoggerFactory;
 final class EndpointReadiness {
   private static final Logger LOG = LoggerFactory.getLogger(EndpointReadiness.class);
   private static final int CONCURRENT_REQUESTS = 16;
-  private static final String SERVICE_LABEL = "kubernetes.io/service-name";
   private static final String OF_KUBERNETES =
       "endpointslice.kubernetes.io/managed-by=endpointslice-controller.k8s.io";
 
@@ -80,7 +76,7 @@ final class EndpointReadiness {
   static StreamingClient<EndpointSlice> slices(String namespace, KubernetesClient client) {
     var fields =
         Fields.of(
-            "metadata.labels." + SERVICE_LABEL,
+            "metadata.labels." + LastEndpoints.SERVICE_LABEL,
             "addressType",
             "ports.name",
             "ports.protocol",
@@ -110,7 +106,9 @@ final class EndpointReadiness {
 
   private static int sizeOf(HasMetadata object) {
     return object instanceof EndpointSlice slice
-        ? 1 + endpointsOf(slice).size() + (slice.getPorts() == null ? 0 : slice.getPorts().size())
+        ? 1
+            + LastEndpoints.endpointsOf(slice).size()
+            + (slice.getPorts() == null ? 0 : slice.getPorts().size())
         : 1;
   }
 
@@ -118,8 +116,9 @@ final class EndpointReadiness {
   private boolean write(EndpointSlice slice, Set<String> pods, boolean ready) {
     var metadata = slice.getMetadata();
     var service =
-        UrgentRequests.send(() -> services(metadata.getNamespace(), client).get(serviceOf(slice)));
-    if (service.isEmpty() || ignoresReadiness(service.get())) {
+        UrgentRequests.send(
+            () -> services(metadata.getNamespace(), client).get(LastEndpoints.serviceOf(slice)));
+    if (service.isEmpty() || LastEndpoints.ignoresReadiness(service.get())) {
       return false;
     }
     var patch = patch(slice, pods, ready).toString();
@@ -133,11 +132,11 @@ final class EndpointReadiness {
   /** A JSON patch that fails if the endpoints have moved; empty if nothing has to change. */
   private static ArrayNode patch(EndpointSlice slice, Set<String> pods, boolean ready) {
     var patch = JsonNodeFactory.instance.arrayNode();
-    var endpoints = endpointsOf(slice);
+    var endpoints = LastEndpoints.endpointsOf(slice);
     for (int i = 0; i < endpoints.size(); i++) {
       var endpoint = endpoints.get(i);
-      var uid = podOf(endpoint);
-      if (uid != null && pods.contains(uid) && isReady(endpoint) != ready) {
+      var uid = LastEndpoints.podOf(endpoint);
+      if (uid != null && pods.contains(uid) && LastEndpoints.isReady(endpoint) != ready) {
         var path = "/endpoints/" + i;
         patch.addObject().put("op", "test").put("path", path + "/targetRef/uid").put("value", uid);
         for (var condition : List.of("/conditions/ready", "/conditions/serving")) {
@@ -146,30 +145,6 @@ final class EndpointReadiness {
       }
     }
     return patch;
-  }
-
-  /** Whether the endpoints of the Service stay ready, whatever happens to their pods. */
-  static boolean ignoresReadiness(Service service) {
-    return Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
-  }
-
-  static String serviceOf(EndpointSlice slice) {
-    var metadata = slice.getMetadata();
-    return metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName());
-  }
-
-  static List<Endpoint> endpointsOf(EndpointSlice slice) {
-    return Objects.requireNonNullElse(slice.getEndpoints(), List.of());
-  }
-
-  /** Returns the UID of the endpoint's pod; null if it has none. */
-  static @Nullable String podOf(Endpoint endpoint) {
-    return endpoint.getTargetRef() == null ? null : endpoint.getTargetRef().getUid();
-  }
-
-  static boolean isReady(Endpoint endpoint) {
-    return endpoint.getConditions() == null
-        || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
   }
 
   private static <T> Optional<T> orLog(Supplier<T> request) {

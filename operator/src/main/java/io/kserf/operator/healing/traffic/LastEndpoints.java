@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Without the pod, kube-proxy refuses or drops them, so taking it out can only do harm.
  */
 public final class LastEndpoints {
+  static final String SERVICE_LABEL = "kubernetes.io/service-name";
+
   private static final String LOCAL = "Local";
 
   private LastEndpoints() {}
@@ -43,10 +45,9 @@ public final class LastEndpoints {
    */
   public static Set<String> of(
       List<Service> services, List<EndpointSlice> slices, Set<String> lostNodes) {
-    var slicesByService =
-        slices.stream().collect(Collectors.groupingBy(EndpointReadiness::serviceOf));
+    var slicesByService = slices.stream().collect(Collectors.groupingBy(LastEndpoints::serviceOf));
     return services.stream()
-        .filter(service -> !EndpointReadiness.ignoresReadiness(service))
+        .filter(service -> !ignoresReadiness(service))
         .flatMap(
             service ->
                 of(
@@ -59,7 +60,7 @@ public final class LastEndpoints {
   private static Stream<String> of(Service service, List<EndpointSlice> slices, Set<String> lost) {
     var hints =
         slices.stream()
-            .flatMap(slice -> EndpointReadiness.endpointsOf(slice).stream())
+            .flatMap(slice -> endpointsOf(slice).stream())
             .flatMap(endpoint -> Stream.ofNullable(endpoint.getHints()))
             .toList();
     boolean isByZone = hints.stream().anyMatch(hint -> !hint.getForZones().isEmpty());
@@ -71,11 +72,11 @@ public final class LastEndpoints {
     var lostPods = new ArrayList<LostPod>();
     var served = new HashSet<Route>();
     for (var slice : slices) {
-      for (var endpoint : EndpointReadiness.endpointsOf(slice)) {
+      for (var endpoint : endpointsOf(slice)) {
         var routes = routes(slice, endpoint, isByZone, isByNode);
         if (endpoint.getNodeName() == null || !lost.contains(endpoint.getNodeName())) {
-          served.addAll(EndpointReadiness.isReady(endpoint) ? routes : List.of());
-        } else if (EndpointReadiness.podOf(endpoint) instanceof String uid) {
+          served.addAll(isReady(endpoint) ? routes : List.of());
+        } else if (podOf(endpoint) instanceof String uid) {
           lostPods.add(new LostPod(uid, routes));
         }
       }
@@ -106,5 +107,29 @@ public final class LastEndpoints {
     return endpoint.getHints() instanceof EndpointHints hints && !hints.getForZones().isEmpty()
         ? hints.getForZones().stream().map(zone -> zone.getName())
         : Stream.ofNullable(endpoint.getZone());
+  }
+
+  /** Whether the endpoints of the Service stay ready, whatever happens to their pods. */
+  static boolean ignoresReadiness(Service service) {
+    return Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
+  }
+
+  static String serviceOf(EndpointSlice slice) {
+    var metadata = slice.getMetadata();
+    return metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName());
+  }
+
+  static List<Endpoint> endpointsOf(EndpointSlice slice) {
+    return Objects.requireNonNullElse(slice.getEndpoints(), List.of());
+  }
+
+  /** Returns the UID of the endpoint's pod; null if it has none. */
+  static @Nullable String podOf(Endpoint endpoint) {
+    return endpoint.getTargetRef() == null ? null : endpoint.getTargetRef().getUid();
+  }
+
+  static boolean isReady(Endpoint endpoint) {
+    return endpoint.getConditions() == null
+        || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
   }
 }

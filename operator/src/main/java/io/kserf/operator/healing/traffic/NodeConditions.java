@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * policy reports. The policy's limits do not apply. Not thread-safe.
  */
 public final class NodeConditions {
-  public static final String TYPE = "SerfReachable";
+  public static final String TYPE = NodeHealth.REACHABLE_CONDITION;
 
   /** A write is not repeated for this long, because it was refused or the watch is late. */
   public static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);

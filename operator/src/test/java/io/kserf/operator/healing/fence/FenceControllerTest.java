@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times and limits of a fence, which {@link FenceExplorationTest} does not distinguish. */
 class FenceControllerTest {
@@ -61,6 +62,43 @@ class FenceControllerTest {
     runFor(30);
     assertThat(world.status().phase()).isEqualTo(Phase.DONE);
     assertThat(world.marks).isEqualTo(new NodeMarks(Map.of(), List.of(), false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{webhook: {url: 'https://pdu', secretRef: {name: pdu}}}", ""})
+  void anOldProofThatCannotBeReadAgainNeedsADiagnosis(String methods) {
+    world = FenceWorld.withMethods(methods);
+    while (world.status().phase() != Phase.OFF) {
+      world.letTimePass(world.runPass(Choices.only(Answer.OBEYS)));
+      if (methods.isEmpty()) {
+        world.setPower(false);
+        var value = Fences.confirmationOf(world.stored, world.leaseRenewTime());
+        world.edit(it -> it.getMetadata().getAnnotations().put(SerfFence.OFF_ANNOTATION, value));
+      }
+    }
+    // A restore of etcd brings back the fence and the Lease, and restarts the operator.
+    world.now = world.now.plus(Duration.ofHours(6));
+    world.hasEvidence = false;
+    runFor(60);
+    assertThat(changes()).doesNotContain("Leases");
+
+    world.hasEvidence = true;
+    runFor(60);
+    assertThat(changes()).endsWith("Leases", "volumes", "pods");
+  }
+
+  @Test
+  void aFinishedFenceThatABackupRestoresIsDeleted() {
+    runFor(120);
+    world.edit(
+        it -> it.getMetadata().getAnnotations().put(SerfFence.TAKEN_OVER_ANNOTATION, "true"));
+    world.isLinkUp = true;
+    runFor(60);
+
+    world.isLinkUp = false;
+    world.stored.setStatus(null);
+    runFor(1);
+    assertThat(world.stored).isNull();
   }
 
   @Test

@@ -64,6 +64,7 @@ final class FenceWorld implements Leadership {
   boolean isLinkUp;
   boolean isProbed = true;
   boolean hasCapacity = true;
+  boolean hasEvidence = true;
   boolean runsPods = true;
   boolean hasPendingOff;
   boolean isOffByFence;
@@ -238,6 +239,7 @@ final class FenceWorld implements Leadership {
     fence.getMetadata().setFinalizers(from.getFinalizers());
     fence.getMetadata().setDeletionTimestamp(from.getDeletionTimestamp());
     fence.getMetadata().getAnnotations().putAll(from.getAnnotations());
+    fence.getMetadata().getLabels().putAll(from.getLabels());
     fence.setSpec(before.getSpec());
     fence.setStatus(before.getStatus());
     edit.accept(fence);
@@ -279,8 +281,9 @@ final class FenceWorld implements Leadership {
             : Healings.lost("n1", Diagnosis.NODE_DOWN, since);
     node = NodeHealthBuilder.builder(node).isProbed(isProbed).build();
     return Optional.of(
-        new FenceEvidence(
-            node, now, node.awaySince(), Optional.empty(), true, POLICY, verifiedSecrets));
+            new FenceEvidence(
+                node, now, node.awaySince(), Optional.empty(), true, POLICY, verifiedSecrets))
+        .filter(_ -> hasEvidence);
   }
 
   private FenceEffect perform(FenceEffect effect, Choices choices) {
@@ -290,14 +293,8 @@ final class FenceWorld implements Leadership {
       case Observe(var then) -> then.apply(observe());
       case ListFences(var then) -> then.apply(others);
       case WriteStatus(var _, var status, var then) -> then.apply(edit(it -> it.setStatus(status)));
-      case SetFinalizer(var fence, var isPresent, var then) ->
-          fence != stored
-              ? failed
-              : then.apply(
-                  edit(
-                      it ->
-                          it.getMetadata()
-                              .setFinalizers(isPresent ? List.of(Fences.FINALIZER) : List.of())));
+      case SetFinalizer change ->
+          change.fence() != stored ? failed : change.then().apply(apply(change));
       case Delete() -> {
         apply(Event.FENCE_DELETED);
         yield failed;
@@ -325,6 +322,15 @@ final class FenceWorld implements Leadership {
       case CheckQuorum(var then) -> then.apply(quorum.orElseThrow());
       case Wait _, RunHook _ -> throw new AssertionError(effect);
     };
+  }
+
+  private SerfFence apply(SetFinalizer change) {
+    return edit(
+        it -> {
+          it.getMetadata()
+              .setFinalizers(change.isPresent() ? List.of(Fences.FINALIZER) : List.of());
+          it.getMetadata().getLabels().putAll(change.labels());
+        });
   }
 
   private boolean release(String what, boolean isAllowed) {

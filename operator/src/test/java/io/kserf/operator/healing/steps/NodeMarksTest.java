@@ -61,7 +61,7 @@ class NodeMarksTest {
   @Test
   void anUndoneStepDoesNotBringBackASharedTaintThatAUserHasRemoved() {
     var marks = undo(withoutTaints(NONE.execute(first).marks().execute(second).marks()), first);
-    var undone = new StepStatus(first.step().title(), StepPhase.REVERTED, null, NOW, NOW);
+    var undone = new StepStatus(first.step().title(), StepPhase.REVERTED, null, NOW, NOW, true);
     first
         .healing()
         .setStatus(
