@@ -515,6 +515,13 @@ class HealingCoreTest {
   }
 
   @Test
+  void theAgentOfAMemberThatHasLeftIsChecked() {
+    world.setMember("n1", ObservedMemberStatus.LEFT, false);
+    world.runFor(1);
+    assertThat(world.verified).containsExactly("n1");
+  }
+
+  @Test
   void evidenceFromTheTimeWithoutAMajorityDoesNotCount() {
     world.lose("n1", "n2", "n3");
     world.silentKubelets.retainAll(List.of("n1"));

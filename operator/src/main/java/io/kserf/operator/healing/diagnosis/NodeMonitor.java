@@ -63,7 +63,7 @@ public final class NodeMonitor {
   /** A machine is probed for this long after its member has left, because it may shut down. */
   private static final Duration SHUTDOWN_TIME = Duration.ofMinutes(2);
 
-  /** In larger clusters, only the agents of lost members are checked, to limit the load. */
+  /** In larger clusters, only the agents of members that are lost or have left are checked. */
   private static final int MAX_AGENTS_TO_VERIFY = 100;
 
   /** The Leases of this many live nodes show whether kubelets reach the API server. */
@@ -330,10 +330,12 @@ public final class NodeMonitor {
         histories.size() <= MAX_AGENTS_TO_VERIFY
             && observed.stream()
                 .anyMatch(node -> node.isJustLost() || hasJustFallenSilent(node, inputs.now()));
+    // In a large cluster, the last poll of an agent that has left may be minutes old.
     effects.verifyAlive(
         checksAll
             ? Set.copyOf(histories.keySet())
-            : namesOf(observed, node -> node.history.member.isLost()));
+            : namesOf(
+                observed, node -> node.history.member.isLost() || node.hasJustLeft(inputs.now())));
     // Agents that have not joined each other yet have nothing to probe.
     hasProbed =
         hasProbed
