@@ -1,5 +1,6 @@
 package io.kserf.operator.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -13,8 +14,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
-import io.kserf.binaries.Repository;
-import io.kserf.daemon.handler.Action;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.MeasuredOperator;
@@ -23,7 +22,7 @@ import io.kserf.operator.kube.ManyNodes;
 import io.kserf.rpc.protocol.RpcMember;
 import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,20 +44,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Measures the packaged operator in a cluster with a SerfHealingPolicy: how soon it can heal after
  * a cold start and after the leader's machine has died, how soon a member's change is in the API
- * server, and its CPU time and memory. With {@code membership.baseline}, another build is measured
- * in the same cluster. No result is asserted: run it on a quiet machine with {@code kserf-bench
+ * server, and its CPU time and memory. With {@code membership.baseline}, another checkout is
+ * measured afterwards. No result is asserted: run it on a quiet machine with {@code kserf-bench
  * operator}, see docs/reference/performance.md.
  */
 @Isolated("ManyNodesBenchmark uses the same addresses, and would change the times")
 public class MembershipBenchmark {
-  private static final Path THIS_BUILD = Repository.path("operator");
-
-  /** The directory {@code operator} of another checkout with the same API; empty for none. */
+  /** The absolute path of another checkout; empty for none. */
   private static final String BASELINE = System.getProperty("membership.baseline", "");
+
+  private static final Pattern RESULT =
+      Pattern.compile("(?m)^(.+, (?:s|ms|ms per second|MB)) +(-?\\d+\\.\\d)$");
 
   private static final int CHANGES = Integer.getInteger("membership.changes", 25);
 
-  /** Warm-up, until the JVM has compiled the code for a change; an operator runs for months. */
+  /** Warm-up. After it, the JIT compilers still use about half of the CPU time. */
   private static final int FIRST_CHANGES = Integer.getInteger("membership.warmup", 30);
 
   /** Number of external members. Only these fail and come back. */
@@ -85,18 +85,19 @@ public class MembershipBenchmark {
   @ParameterizedTest(name = "{0} members")
   @MethodSource("sizes")
   void startChangesAndFailover(int size) throws Exception {
+    SequencedMap<String, Double> results;
     try (var api = ApiServer.start();
         var fixture = new ClusterFixture(api, "bench");
         var nodes = new ManyNodes(fixture.client, fixture.namespace, size - OUTSIDE)) {
       var cluster = new Cluster(fixture, nodes);
       cluster.create();
-      var results = cluster.measure(THIS_BUILD);
-      print("%-60s %10s", size + " members", "this build");
-      results.forEach((name, value) -> print("%-60s %10.1f", name, value));
-      if (BASELINE.isEmpty()) {
-        return;
-      }
-      var baseline = cluster.measure(Path.of(BASELINE));
+      results = cluster.measure();
+    }
+    print("%-60s %10s", size + " members", "this build");
+    results.forEach((name, value) -> print("%-60s %10.1f", name, value));
+    if (!BASELINE.isEmpty()) {
+      var baseline = measureBaseline(size);
+      results.keySet().retainAll(baseline.keySet());
       print("%-60s %10s %10s %6s", size + " members", "this build", "baseline", "ratio");
       results.forEach(
           (name, value) ->
@@ -104,6 +105,27 @@ public class MembershipBenchmark {
                   "%-60s %10.1f %10.1f %6.2f",
                   name, value, baseline.get(name), value / baseline.get(name)));
     }
+  }
+
+  /** The other checkout runs its own version of this benchmark, because its API may differ. */
+  private static Map<String, Double> measureBaseline(int size) throws Exception {
+    var command =
+        new ArrayList<>(
+            List.of(
+                BASELINE + "/agent/bin/kserf-bench",
+                "operator",
+                "-Dit.test=MembershipBenchmark",
+                "-Dmembership.sizes=" + size));
+    System.getProperties().stringPropertyNames().stream()
+        .filter(name -> name.matches("membership\\.(changes|warmup|limit|options)"))
+        .forEach(name -> command.add("-D%s=%s".formatted(name, System.getProperty(name))));
+    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return RESULT
+        .matcher(output)
+        .results()
+        .collect(Collectors.toMap(row -> row.group(1), row -> Double.valueOf(row.group(2))));
   }
 
   /** The nodes, their fake agents, and the members that all agents report. */
@@ -125,7 +147,7 @@ public class MembershipBenchmark {
 
     void create() throws IOException {
       nodes.createNodes();
-      try (var _ = start(THIS_BUILD, 0)) {
+      try (var _ = start(0)) {
         fixture.cluster("tags: {role: node}");
         fixture.startAgents(nodes);
         report(0, "alive");
@@ -134,32 +156,31 @@ public class MembershipBenchmark {
     }
 
     /** The results by their names. */
-    SequencedMap<String, Double> measure(Path build) throws IOException, InterruptedException {
+    SequencedMap<String, Double> measure() throws IOException, InterruptedException {
       var results = new LinkedHashMap<String, Double>();
-      // A new policy has no status, and without a Lease the first operator leads at once.
-      fixture.healingPolicy("heal").delete();
       fixture.policy("heal", "nodeCondition: {enabled: false}");
+      // Without a Lease, the first operator leads at once.
       fixture.client.leases().inNamespace("kserf-system").delete();
       long start = System.nanoTime();
-      try (var leader = start(build, 0)) {
+      try (var leader = start(0)) {
         awaitHealingAllowed(leader, 0);
         results.put("from a cold start until it can heal, s", seconds(start));
         leader.awaitIdle();
+        results.put("CPU time until it has polled every agent, s", leader.cpuMillis() / 1e3);
         measureChanges(leader, results);
         results.put("live heap, MB", leader.liveHeapBytes() / 1e6);
-        results.put(
-            "from the leader's death until the standby can heal, s", failOver(leader, build));
+        results.put("from the leader's death until the standby can heal, s", failOver(leader));
       }
       return results;
     }
 
-    private MeasuredOperator start(Path build, int node) throws IOException {
-      return new MeasuredOperator(build, fixture.api.operatorKubeconfig(), nodes.names().get(node));
+    private MeasuredOperator start(int node) throws IOException {
+      return new MeasuredOperator(fixture.api.operatorKubeconfig(), nodes.names().get(node));
     }
 
     /** The leader's machine dies. The time that gossip needs to report that is not included. */
-    private double failOver(MeasuredOperator leader, Path build) throws IOException {
-      try (var standby = start(build, 1)) {
+    private double failOver(MeasuredOperator leader) throws IOException {
+      try (var standby = start(1)) {
         standby.awaitIdle();
         leader.assertAlive();
         long start = System.nanoTime();
@@ -195,11 +216,14 @@ public class MembershipBenchmark {
         changeAndPause();
       }
       var latencies = new ArrayList<Latency>();
+      var cpuTimes = new ArrayList<Double>();
       var resident = new ArrayList<Double>();
       long start = System.nanoTime();
       long cpuAtStart = operator.cpuMillis();
       for (int i = 0; i < CHANGES; i++) {
+        double cpuBefore = operator.cpuMillis();
         latencies.add(changeAndPause());
+        cpuTimes.add(operator.cpuMillis() - cpuBefore);
         resident.add(operator.residentBytes() / 1e6);
       }
       double elapsed = seconds(start);
@@ -209,6 +233,8 @@ public class MembershipBenchmark {
       double cpu = cpuAtEnd - cpuAtStart;
       results.put("CPU time for a member's change and the pause after it, ms", cpu / CHANGES);
       results.put("  of it more than at rest, ms", (cpu - atRest * elapsed) / CHANGES);
+      // The mean depends on whether a round of polling the agents falls into the measured period.
+      results.put("  the median of it, ms", at(cpuTimes, 0.5));
       results.put("CPU time at rest, ms per second", atRest);
       results.put("resident memory, p50, MB", at(resident, 0.5));
       results.put("resident memory, maximum, MB", at(resident, 1));

@@ -2,10 +2,13 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,36 @@ class ScriptedFaultsIT {
           controlPlane.policies.clear();
           controlPlane.changed(ControlPlane.Kind.POLICY);
         });
+
+    assertThat(world.oracle.result().violations()).isEmpty();
+  }
+
+  /**
+   * The restore brings back the old Lease, and no policy sees the node until its kubelet
+   * reconnects.
+   */
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aProofThatARestoreOfEtcdBringsBackReleasesNothing() {
+    var world = new World(MANUAL_FENCE);
+    var controlPlane = world.cluster.controlPlane;
+    world.cluster.in(WARM_UP, () -> world.machine.hang(Duration.ofMinutes(5)));
+    world.runUntil(
+        () ->
+            controlPlane.fences.values().stream()
+                .anyMatch(it -> it.statusOrEmpty().phase() == Phase.OFF));
+    var restore = controlPlane.backUpEtcd();
+    world.runUntil(() -> controlPlane.fences.values().stream().allMatch(SerfFence::isFinished));
+    world.runUntil(() -> world.machine.runsPods);
+
+    world.cluster.disturbances++;
+    world.cluster.machines.values().forEach(it -> it.killOperatorFor(Duration.ofSeconds(60)));
+    world.cluster.network.time().run(Duration.ofSeconds(59));
+    restore.run();
+    controlPlane.policies.clear();
+    controlPlane.electionLease = Optional.empty();
+    world.machine.disconnect(Duration.ofSeconds(20));
+    world.cluster.network.time().run(Duration.ofSeconds(30));
 
     assertThat(world.oracle.result().violations()).isEmpty();
   }
