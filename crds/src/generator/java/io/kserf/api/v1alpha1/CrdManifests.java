@@ -88,7 +88,7 @@ final class CrdManifests {
 
   /**
    * The API server accepts times that Java cannot parse, and one unreadable object would stop the
-   * watch of its kind.
+   * watch of its kind (findings/fabric8-date-time-list.sh).
    */
   private static final String JAVA_INSTANT =
       "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$";

@@ -48,8 +48,9 @@ public final class SerfFence extends CustomResource<SerfFenceSpec, SerfFenceStat
   /** Backup tools restore the label of a finished fence, but not its status. */
   @JsonIgnore
   public boolean isFinished() {
-    return statusOrEmpty().phase() == SerfFenceStatus.Phase.DONE
-        || getMetadata().getLabels().containsKey(SerfHealing.FINISHED_LABEL);
+    return statusOrEmpty().phase() instanceof SerfFenceStatus.Phase phase
+        ? phase == SerfFenceStatus.Phase.DONE
+        : getMetadata().getLabels().containsKey(SerfHealing.FINISHED_LABEL);
   }
 
   /** Whether a user has set {@link #TAKEN_OVER_ANNOTATION}. */

@@ -98,6 +98,7 @@ final class Manifests {
       SerfFence/running {%f, after: 30s} => {%f, after: 0s} | annotate it with kserf.io/taken-over=true
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'http://example.org', secretRef: {name: s}}}}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {containers: [{name: a, image: a}]}}}}}}]} | needs restartPolicy
+      SerfHealing {%h, lastHeartbeatTime: '2026-01-01T00:00:00.1234567890Z', steps: []} | spec.lastHeartbeatTime in body should match
       SerfHealing/running {%h, steps: [{cordon: {}}, {evict: {}}]} => {%h, steps: [{cordon: {}}]} | delete it to undo its steps
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | use a separate step for each action
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, evict: {}}]} | a step does exactly one thing, such as cordon

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.healing.fence.StubBmc;
@@ -85,7 +86,15 @@ class FencingIT {
       await()
           .atMost(SOON)
           .until(
-              () -> healing.fences().getFirst().getStatus().phase() == SerfFenceStatus.Phase.DONE);
+              () ->
+                  healing
+                      .fences()
+                      .getFirst()
+                      .getMetadata()
+                      .getLabels()
+                      .containsKey(SerfHealing.FINISHED_LABEL));
+      assertThat(healing.fences().getFirst().getStatus().phase())
+          .isEqualTo(SerfFenceStatus.Phase.DONE);
       healing.assertUntouched("d");
     }
   }
