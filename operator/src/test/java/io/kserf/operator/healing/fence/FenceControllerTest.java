@@ -76,13 +76,13 @@ class FenceControllerTest {
         world.edit(it -> it.getMetadata().getAnnotations().put(SerfFence.OFF_ANNOTATION, value));
       }
     }
-    // A restore of etcd brings back the fence and the Lease, and restarts the operator.
+    // A restore of etcd brings back the fence and the Lease, and interrupts the diagnoses.
     world.now = world.now.plus(Duration.ofHours(6));
-    world.hasEvidence = false;
+    world.evidenceAge = Duration.ofMinutes(1);
     runFor(60);
     assertThat(changes()).doesNotContain("Leases");
 
-    world.hasEvidence = true;
+    world.evidenceAge = Duration.ZERO;
     runFor(60);
     assertThat(changes()).endsWith("Leases", "volumes", "pods");
   }

@@ -64,7 +64,7 @@ final class FenceWorld implements Leadership {
   boolean isLinkUp;
   boolean isProbed = true;
   boolean hasCapacity = true;
-  boolean hasEvidence = true;
+  Duration evidenceAge = Duration.ZERO;
   boolean runsPods = true;
   boolean hasPendingOff;
   boolean isOffByFence;
@@ -281,9 +281,14 @@ final class FenceWorld implements Leadership {
             : Healings.lost("n1", Diagnosis.NODE_DOWN, since);
     node = NodeHealthBuilder.builder(node).isProbed(isProbed).build();
     return Optional.of(
-            new FenceEvidence(
-                node, now, node.awaySince(), Optional.empty(), true, POLICY, verifiedSecrets))
-        .filter(_ -> hasEvidence);
+        new FenceEvidence(
+            node,
+            now.minus(evidenceAge),
+            node.awaySince(),
+            Optional.empty(),
+            true,
+            POLICY,
+            verifiedSecrets));
   }
 
   private FenceEffect perform(FenceEffect effect, Choices choices) {
