@@ -29,7 +29,8 @@ POM
 cat >Try.java <<'JAVA'
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.*;
-import io.fabric8.kubernetes.model.annotation.*;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Version;
 import java.time.Instant;
 
 public class Try {
@@ -48,7 +49,7 @@ public class Try {
         var alarm = client.getKubernetesSerialization().unmarshal(
             "{\"apiVersion\": \"example.org/v1\", \"kind\": \"Alarm\", \"metadata\": {\"name\": \"a\"}, \"spec\": {\"time\": \"" + time + "\"}}",
             GenericKubernetesResource.class);
-        System.out.print(untyped.resource(alarm).serverSideApply().get("spec", "time") + " is stored, ");
+        System.out.print(untyped.resource(alarm).serverSideApply().<String>get("spec", "time") + " is stored, ");
         try {
           System.out.println("and listed as " + client.resources(Alarm.class).list().getItems().get(0).getSpec().time());
         } catch (KubernetesClientException e) {
