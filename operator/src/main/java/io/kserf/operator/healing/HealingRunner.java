@@ -291,6 +291,7 @@ public final class HealingRunner {
         var watchedPolicies =
             policies.list().sorted(Comparator.comparing(ResourceNames::nameOf)).toList();
         // A cache is empty until its first list has succeeded, and again when the operator stops.
+        // Either may happen between the two checks.
         if (wereComplete && isComplete(policies) && isComplete(healings)) {
           runPass(watchedPolicies, watchedHealings);
           pause = lastPass.nextIn();

@@ -59,7 +59,10 @@ class HealingArchitectureTest {
               "java.util.concurrent..")
           .orShould()
           .dependOnClassesThat()
-          .belongToAnyOf(Thread.class, System.class, Clock.class, RpcClient.class);
+          .areAssignableTo(Thread.class)
+          .orShould()
+          .dependOnClassesThat()
+          .belongToAnyOf(System.class, Clock.class, RpcClient.class);
 
   @ArchTest
   static final ArchRule theCoreReadsNoSystemClock =

@@ -68,7 +68,8 @@ class FenceControllerTest {
   @ValueSource(strings = {"{webhook: {url: 'https://pdu', secretRef: {name: pdu}}}", ""})
   void anOldProofThatCannotBeReadAgainNeedsADiagnosis(String methods) {
     world = FenceWorld.withMethods(methods);
-    while (world.status().phase() != Phase.OFF) {
+    for (int pass = 0; world.status().phase() != Phase.OFF; pass++) {
+      assertThat(pass).as("the fence gets its proof").isLessThan(50);
       world.letTimePass(world.runPass(Choices.only(Answer.OBEYS)));
       if (methods.isEmpty()) {
         world.setPower(false);
