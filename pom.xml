@@ -78,9 +78,10 @@
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <flatten.mode>resolveCiFriendliesOnly</flatten.mode>
 
-    <!-- The tests' output goes to target/*-reports. Tests that pass print nothing; .mvn/jvm.config sets the log levels of the plugins. -->
+    <!-- The tests' output goes to target/*-reports. .mvn/summarize turns the plugins' output into progress and totals. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <failsafe.printSummary>false</failsafe.printSummary>
+    <!-- Tests with the JUnit tag "full" run only with -Pfull. CONTRIBUTING.md says which tests need that tag. -->
+    <excludedGroups>full</excludedGroups>
 
     <!-- Quarkus and JaCoCo add the options that they need. -->
     <argLine/>
@@ -88,6 +89,7 @@
     <test.jvm.options>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
+      --sun-misc-unsafe-memory-access=allow
     </test.jvm.options>
     <!-- Agents that tests start are short-lived too, so they compile less. agent/bin/kserf-bench clears this property. -->
     <test.agent.options>-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining</test.agent.options>
@@ -139,6 +141,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>1.8</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>4.55.0</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
@@ -263,6 +270,7 @@
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
+              <kserf.excluded-tag>${excludedGroups}</kserf.excluded-tag>
               <jazzer.hooks>false</jazzer.hooks>
             </systemPropertyVariables>
           </configuration>
@@ -344,6 +352,7 @@
           <systemPropertyVariables>
             <kserf.root>${kserf.root}</kserf.root>
             <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
+            <kserf.excluded-tag>${excludedGroups}</kserf.excluded-tag>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -381,6 +390,13 @@
   </build>
 
   <profiles>
+    <!-- Runs every test that needs no kubelet: ./mvnw -Pfull verify. With -Dgroups=full, it runs only those that ./mvnw verify leaves out. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- Reports which code of each module its own tests run, in target/site/jacoco: ./mvnw -Pcoverage verify -->
     <profile>
       <id>coverage</id>
@@ -438,7 +454,7 @@
     </profile>
     <!--
       Publishes the libraries on Maven Central, signed with the key in MAVEN_GPG_KEY:
-      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,... deploy -DskipTests [-Dcentral.skip=true]
+      ./mvnw -Pcentral -pl testing/binaries,agent/swim,agent/serf,agent/rpc,agent/node,... deploy -DskipTests [-Dcentral.skip=true]
       With central.skip, the artifacts are built and signed but not uploaded.
     -->
     <profile>
@@ -495,6 +511,7 @@
             <extensions>true</extensions>
             <configuration>
               <autoPublish>true</autoPublish>
+              <excludeArtifacts>kserf-binaries</excludeArtifacts>
               <skipPublishing>${central.skip}</skipPublishing>
             </configuration>
           </plugin>
@@ -531,6 +548,9 @@
     -->
     <profile>
       <id>images</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <modules>
         <module>deploy/images</module>
       </modules>
@@ -544,6 +564,7 @@
       <id>packages</id>
       <properties>
         <skipTests>true</skipTests>
+        <excludedGroups/>
         <kserf.aot.skip>true</kserf.aot.skip>
       </properties>
       <modules>
@@ -559,6 +580,7 @@
       <id>e2e</id>
       <properties>
         <skipTests>true</skipTests>
+        <excludedGroups/>
         <kserf.aot.skip>true</kserf.aot.skip>
       </properties>
       <modules>

@@ -109,7 +109,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: ./mvnw -B -ntp -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/spectator,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests --settings .github/central.xml
+      - run: ./mvnw -B -ntp -Pcentral -pl testing/binaries,agent/swim,agent/serf,agent/rpc,agent/node,agent/spectator,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests --settings .github/central.xml
         env:
           CENTRAL_USER: ${{ secrets.CENTRAL_USER }}
           CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}

@@ -64,17 +64,16 @@ unpack_containerd() {
 
 old_serf() {
   open_cache || return 1
-  cached "serf-$OLD_SERF" "$cache/serf-$OLD_SERF-$platform" serf unpack_serf "$OLD_SERF" ||
+  cached "serf-$OLD_SERF" "$cache/serf-$OLD_SERF-$platform" serf unpack_old_serf ||
     unavailable "serf $OLD_SERF" "Debian 12 has it as the package serf: run this there, or skip the mixed-version tests" || return 1
   echo "serf-$OLD_SERF=$cache/serf-$OLD_SERF-$platform/serf"
 }
 
-# unpack_serf VERSION: the package must have the version VERSION.x, unless VERSION is empty.
-unpack_serf() {
+unpack_old_serf() {
   local version
   unpack_packages serf || return 1
   version=$(dpkg-deb -f "$work/deb"/serf_*.deb Version) || return 1
-  [[ -z $1 || $version == "$1".* ]] || because "Debian's package serf has version $version, not $1" || return 1
+  [[ $version == "$OLD_SERF".* ]] || because "Debian's package serf has version $version, not $OLD_SERF" || return 1
   extract bin/serf && serf_runs "$work/out/serf"
 }
 

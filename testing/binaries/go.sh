@@ -74,9 +74,6 @@ serf() {
     return 1
   elif cached serf "$cache/serf-$SERF-$platform" serf build_serf; then
     file=$cache/serf-$SERF-$platform/serf
-  elif cached serf-debian "$cache/serf-debian-$platform" serf unpack_serf ''; then
-    file=$cache/serf-debian-$platform/serf
-    say "serf $SERF: unavailable ($why): using Debian's package"
   else
     unavailable "serf $SERF" "$(go_advice), or set KSERF_SERF to a serf binary" || return 1
   fi

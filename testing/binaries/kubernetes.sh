@@ -9,7 +9,7 @@ kubernetes() {
     home=$(absolute "$KUBEBUILDER_ASSETS")
     missing=$(lacking "$home" "${CONTROL_PLANE[@]}")
     if [[ -n $missing ]]; then
-      say "kubernetes: KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS lacks $missing: add them, or unset KUBEBUILDER_ASSETS"
+      because "KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS lacks $missing" || unavailable kubernetes "Add them, or unset KUBEBUILDER_ASSETS"
       return 1
     fi
     [[ -z ${KSERF_KUBERNETES:-} ]] || runs "$home/kube-apiserver" "v$KSERF_KUBERNETES." --version ||

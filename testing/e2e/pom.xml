@@ -15,7 +15,6 @@
   <properties>
     <!-- These tests print their progress and their measurements. -->
     <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-    <failsafe.printSummary>true</failsafe.printSummary>
     <!-- The cluster: namespaces creates one on this machine, k3s creates one in Docker, and kubeconfig uses e2e.kubeconfig or KUBECONFIG. -->
     <e2e>namespaces</e2e>
     <e2e.kubeconfig/>

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class AlertsTest {
           .path("spec");
 
   @Test
+  @Tag("full")
   void alertsFireWhenTheyShouldAndNotBefore(@TempDir Path folder) throws Exception {
     var promtool = FetchedBinary.PROMETHEUS.orSkip().resolveSibling("promtool").toString();
     Files.writeString(folder.resolve("rules.yaml"), rules.toString());

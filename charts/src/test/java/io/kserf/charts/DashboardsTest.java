@@ -8,6 +8,7 @@ import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ class DashboardsTest {
   private static final Path FOLDER = Rendered.CHART.resolve("files/dashboards");
 
   @Test
+  @Tag("full")
   void grafanasOwnLibraryFindsNoMistake() throws Exception {
     var command =
         new ProcessBuilder(

@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the chart with Helm 4. The other tests use Helm 3. */
+@Tag("full")
 class Helm4Test {
   @Test
   void helm4MakesTheSameOfTheChart() throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import io.kserf.binaries.LocalApiServer;
 import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Validates the samples in docs/guides/other-healers.md against the CRDs of the tools that they are
  * for.
  */
+@Tag("full")
 class OtherToolsIT {
   @TempDir private Path folder;
 

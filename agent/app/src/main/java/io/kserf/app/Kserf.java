@@ -18,7 +18,8 @@ public final class Kserf {
   private static final Set<String> HELP_AND_VERSION_FLAGS =
       Set.of("-v", "--version", "-h", "-help", "--help");
 
-  private Kserf() {}
+  /** Quarkus makes a bean of this class, and would need reflection for a private constructor. */
+  Kserf() {}
 
   public static void main(String... args) {
     if (ImageMode.current().isNativeImage()) {

@@ -6,10 +6,12 @@ import io.kserf.daemon.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code completion} as the launcher runs it. */
+@Tag("full")
 class CompletionIT {
   @TempDir Path directory;
 

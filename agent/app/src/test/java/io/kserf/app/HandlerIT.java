@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Event handlers of all kinds in an agent's process, with the JDK's server as the other side. */
+@Tag("full")
 class HandlerIT {
   private static final String IP = Loopback.address(82);
 

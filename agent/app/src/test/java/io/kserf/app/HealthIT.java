@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An agent's answers to Kubernetes' probes. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class HealthIT {
   private static final int UP = 200;
   private static final int DOWN = 503;

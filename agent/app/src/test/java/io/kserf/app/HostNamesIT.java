@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * How the program handles host names. These rules depend on settings of the JDK, which a native
  * executable can lose. Each process has its own /etc/hosts, and no DNS.
  */
+@Tag("full")
 class HostNamesIT {
   private static final String IP = Loopback.address(121);
   private static final String OTHER_IP = Loopback.address(122);

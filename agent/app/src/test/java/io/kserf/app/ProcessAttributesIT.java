@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** To init scripts and event handlers, an agent on a JVM looks like a native program. */
 @EnabledOnOs(OS.LINUX)
 @DisabledIfSystemProperty(named = "kserf.binary", matches = ".+")
+@Tag("full")
 class ProcessAttributesIT {
   private static final String START =
       """

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisabledOnOs(OS.WINDOWS)
 @DisabledIfSystemProperty(named = "kserf.aot.skip", matches = "true")
+@Tag("full")
 class RecordedStartIT {
   private static final Path LAUNCHER = Repository.path("agent/bin/kserf");
   private static final Duration DEADLINE = Duration.ofSeconds(60);

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process of {@code kserf reset-connections}. */
+@Tag("full")
 class ResetCommandIT {
   private static final String IP = Loopback.address(124);
   private static final int PORT = 9748;

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** RPC of an agent's process with limited access. */
+@Tag("full")
 class RpcAccessIT {
   private static final String IP = Loopback.address(48);
   private static final String ADDRESS = IP + ":7373";

@@ -12,10 +12,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the metrics that a running agent serves at /metrics. */
+@Tag("full")
 class ServedMetricsIT {
   private static final String IP = Loopback.address(71);
   private static final String OTHER = Loopback.address(72);

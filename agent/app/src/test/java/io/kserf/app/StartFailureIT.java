@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * JVM, because starting a JVM for each would take most of the time.
  */
 @Timeout(120)
+@Tag("full")
 class StartFailureIT {
   /** Kserf adds advice to this output. */
   private static final String WITH_ADVICE = "agent-badjoin";

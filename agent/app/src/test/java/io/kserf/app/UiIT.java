@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 /** The web page in a browser, with real agents. */
 @ExtendWith(BrowserOfTests.class)
+@Tag("full")
 class UiIT {
   private static final String A = Loopback.address(84);
   private static final String B = Loopback.address(85);

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -28,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(OS.WINDOWS)
-@Timeout(60)
 class CompletionTest {
   /** Members choose their own names, so a name may contain spaces and shell commands. */
   private static final String[] NAMES = {"web 1", "$(touch pwned)", "db:1"};
@@ -60,13 +60,6 @@ class CompletionTest {
           """);
 
   @TempDir Path folder;
-
-  /** The downloads must not count towards the timeout of a test. */
-  @BeforeAll
-  static void fetchShells() {
-    FetchedBinary.ZSH.find();
-    FetchedBinary.FISH.find();
-  }
 
   private static List<String> commands() {
     return List.copyOf(Cli.SYNOPSES.keySet());
@@ -161,6 +154,7 @@ class CompletionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bash", "zsh", "fish"})
+  @Tag("full")
   void aShellOffersTheCandidatesAndExpandsNone(String shell) throws Exception {
     assertThat(offered(shell, "rtt ''", "words\n" + String.join("\n", NAMES)))
         .containsExactlyInAnyOrder(NAMES);
@@ -172,6 +166,7 @@ class CompletionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bash", "zsh", "fish"})
+  @Tag("full")
   void aShellOffersFilesAndDirectories(String shell) throws Exception {
     Files.createDirectory(folder.resolve("conf d"));
     Files.createFile(folder.resolve("conf.json"));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link KernelScenario} against this machine's kernel, in a network namespace of its own. */
 @Timeout(120)
+@Tag("full")
 class NetfilterTest {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
@@ -41,7 +43,7 @@ class NetfilterTest {
                 "ip link set lo up && echo ready && exec cat")
             .start();
     if (!"ready".equals(namespace.inputReader().readLine())) {
-      throw MissingPrerequisite.skipOrFail("this test needs root or unprivileged user namespaces");
+      throw MissingPrerequisite.skipOrFail("the tests with a firewall (they need root or unprivileged user namespaces)");
     }
   }
 
@@ -89,7 +91,7 @@ class NetfilterTest {
   void connectionsInEveryStateAreResetAndTheRulesVanishWithTheProcess(String family)
       throws IOException, InterruptedException {
     if (family.equals("ipv6") && !Files.exists(Path.of("/proc/net/if_inet6"))) {
-      throw MissingPrerequisite.skip("this kernel has no IPv6");
+      throw MissingPrerequisite.skip("the tests with an IPv6 firewall (this kernel has no IPv6)");
     }
     var scenario = startScenario(family);
     try {

@@ -2,6 +2,8 @@ package io.kserf.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.fixtures.DocumentedCommands;
 import java.util.List;
@@ -19,6 +21,10 @@ final class EventGuide {
   }
 
   void sendAnEventAndAQuery() {
+    if (ProcessResult.run("sh", "-c", "command -v python3").exit() != 0) {
+      throw MissingPrerequisite.skipOrFail(
+          "the tests with the sample application (install python3)");
+    }
     String server = DocumentedCommands.block(PAGE, "python", "");
     assertThat(Repository.read(Repository.path("deploy/samples/application.yaml")))
         .as("the sample runs the server that the page shows")
@@ -37,8 +43,12 @@ final class EventGuide {
       String function = commands("ask state-1").replace("ask state-1", "");
       expect(function + commands("ask state-2"), "[\"node-1\"]");
     } finally {
-      playground.shell(commands("delete namespace"));
+      cleanUp();
     }
+  }
+
+  void cleanUp() {
+    playground.shell(commands("delete namespace"));
   }
 
   private static String commands(String text) {

@@ -30,44 +30,54 @@ import java.util.stream.Stream;
 
 /**
  * A playground as a user starts it with {@code deploy/local/up --detach}, with its state in this
- * module's target directory. It runs on a {@link NewMachine} if one is available, and otherwise on
- * the host. Several may run side by side.
+ * module's target directory.
  */
 @SuppressWarnings("unchecked") // the types of parsed JSON
 final class Playground implements AutoCloseable {
+  /** Playgrounds run one at a time, because each has nine programs. */
+  static final String LOCK = "playground";
+
   /** Far longer than anything takes, unless other builds run on the machine. */
   private static final Duration DEADLINE = Duration.ofMinutes(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
 
   private final Path folder;
   private final String network;
   private final Path binaries;
-  private final Path serf;
   private final Optional<NewMachine> machine;
   private KubernetesClient api;
 
-  private Playground(Path folder, String network, Path binaries, Path serf, Path cache) {
-    this.folder = folder;
-    this.network = network;
+  private Playground(String name, Path binaries, Optional<NewMachine> machine) {
+    this.folder = Path.of("target", name).toAbsolutePath();
+    // Not the default network, so that a user's playground can run at the same time.
+    this.network = "127.0." + (100 + ProcessHandle.current().pid() % 100);
     this.binaries = binaries;
-    this.serf = serf;
-    machine =
-        NewMachine.create(cache, List.of(Repository.root().toAbsolutePath().normalize(), binaries));
+    this.machine = machine;
   }
 
   /**
-   * If the binaries are not available, skips the calling test with a message that says what to
-   * install; in CI the test fails.
+   * Starts a playground. If Kubernetes is not available, skips the calling test like {@link
+   * FetchedBinary#orSkip}.
    *
    * @param name the name of the directory for the playground's state
-   * @param cache an empty directory for the programs that it downloads
    */
-  static Playground start(String name, Path cache) {
+  static Playground startOnThisMachine(String name) {
+    return start(new Playground(name, FetchedBinary.KUBERNETES.orSkip(), Optional.empty()));
+  }
+
+  /**
+   * Like {@link #startOnThisMachine}, but on a {@link NewMachine} if one is available.
+   *
+   * @param cache an empty directory for the programs that the playground downloads
+   */
+  static Playground startOnANewMachine(String name, Path cache) {
     Path binaries = FetchedBinary.KUBERNETES.orSkip();
-    Path serf = FetchedBinary.SERF.orSkip();
-    var folder = Path.of("target", name).toAbsolutePath();
-    // Not the default network, so that other playgrounds can run at the same time.
-    var network = "127.0." + (100 + ProcessHandle.current().pid() % 100);
-    var playground = new Playground(folder, network, binaries, serf, cache);
+    var visible = List.of(Repository.root().toAbsolutePath().normalize(), binaries);
+    return start(new Playground(name, binaries, NewMachine.create(cache, visible)));
+  }
+
+  private static Playground start(Playground playground) {
     Output up = playground.script(Duration.ofMinutes(15), "up", "--detach");
     assertThat(up.exit).as("deploy/local/up --detach%n%s", up.text).isZero();
     playground.connect();
@@ -75,7 +85,7 @@ final class Playground implements AutoCloseable {
   }
 
   static void awaitThat(String what, Callable<Boolean> condition) {
-    await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(400)).until(condition);
+    await(what).atMost(DEADLINE).pollInterval(POLL_INTERVAL).until(condition);
   }
 
   private void connect() {
@@ -104,7 +114,7 @@ final class Playground implements AutoCloseable {
 
   /** HashiCorp's binary. */
   String serf() {
-    return serf.toString();
+    return FetchedBinary.SERF.orSkip().toString();
   }
 
   /** Standard output and error of kubectl, which must succeed. */
@@ -114,9 +124,24 @@ final class Playground implements AutoCloseable {
     return output.text.strip();
   }
 
+  /** Waits until kubectl prints a match for the regular expression at a JSONPath of the objects. */
+  void awaitField(String objects, String jsonPath, String regex) {
+    await(objects + " " + jsonPath)
+        .atMost(DEADLINE)
+        .pollInterval(POLL_INTERVAL)
+        .until(
+            () -> kubectl("get", objects, "-o", "jsonpath=" + jsonPath),
+            value -> value.matches(regex));
+  }
+
+  /** Waits until a condition of the object is true. */
+  void awaitCondition(String object, String type) {
+    awaitField(object, "{.status.conditions[?(@.type=='%s')].status}".formatted(type), "True");
+  }
+
   private Output tryKubectl(String... args) {
     return run(
-        Duration.ofSeconds(30),
+        DEADLINE,
         new ProcessBuilder(
             Stream.concat(
                     Stream.of(binaries + "/kubectl", "--kubeconfig", folder + "/kubeconfig"),
@@ -264,7 +289,7 @@ final class Playground implements AutoCloseable {
   @Override
   public void close() {
     api.close();
-    Output down = script(Duration.ofMinutes(1), "down");
+    Output down = script(DEADLINE, "down");
     machine.ifPresent(NewMachine::close);
     assertThat(down.exit).as("deploy/local/down%n%s", down.text).isZero();
     List<String> left =

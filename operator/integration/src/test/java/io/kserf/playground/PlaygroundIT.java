@@ -31,21 +31,25 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
- * The playground after {@code deploy/local/up}: {@code kubectl get serfclusters}, key rotations,
- * failures and an update. Each test leaves a healthy playground for the next.
+ * Long scenarios in the playground, on a machine without Java: key rotations, failures and an
+ * update. {@link MainPathIT} has the short ones. Each test leaves a healthy playground for the next.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(2) // Starts after the busiest part of the build, in which its nine programs would starve.
+@ResourceLock(Playground.LOCK)
+@Tag("full")
 class PlaygroundIT {
   private static Playground playground;
 
@@ -60,7 +64,8 @@ class PlaygroundIT {
 
   @BeforeAll
   static void up(@TempDir Path cache) {
-    playground = Playground.start("playground-in-test", cache);
+    playground = Playground.startOnANewMachine("playground-in-test", cache);
+    awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
   }
 
   @AfterAll
@@ -74,21 +79,6 @@ class PlaygroundIT {
     if (playground != null) {
       playground.close();
     }
-  }
-
-  @Test
-  @Execution(ExecutionMode.SAME_THREAD)
-  @Order(1)
-  void theTableShowsThreeMembersAlive() {
-    String table = playground.kubectl("get", "serfclusters");
-
-    assertThat(table.lines().findFirst().orElseThrow().split("\\s+"))
-        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE");
-    assertThat(table.lines().skip(1).findFirst().orElseThrow()).matches("fleet +\\S+ +3 +0 .*");
-    awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
-    awaitThat("no reason is shown", () -> playground.status("reason").isEmpty());
-    assertThat(playground.kubectl("describe", "serfcluster", "fleet"))
-        .containsPattern("(?s)Members:.* node-1\n.* node-2\n.* node-3\n");
   }
 
   @Test
@@ -123,8 +113,8 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(2)
-  void everySampleWorks() {
-    new Samples(playground).applyCheckAndDelete();
+  void everyOtherSampleWorks() {
+    new Samples(playground).checkTheRest();
   }
 
   @Test

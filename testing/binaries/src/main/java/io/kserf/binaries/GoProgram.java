@@ -54,6 +54,7 @@ public final class GoProgram {
   }
 
   private static String run(String... words) {
+    FullSuite.require("Go");
     var command = new ProcessBuilder(words);
     command.environment().put("GO111MODULE", "on");
     command.environment().put("GOWORK", "off");
@@ -65,11 +66,12 @@ public final class GoProgram {
       var result = ProcessResult.run(command);
       if (result.exit() != 0) {
         throw MissingPrerequisite.skipOrFail(
-            "%s failed (is Go 1.26 or newer installed?): %s".formatted(text, result.text()));
+            "the tests with Go programs (%s failed; is Go 1.26 or newer installed?): %s"
+                .formatted(text, result.text()));
       }
       return result.text();
     } catch (UncheckedIOException e) {
-      throw MissingPrerequisite.skipOrFail("Go is needed for " + text + ": " + e);
+      throw MissingPrerequisite.skipOrFail("the tests with Go programs (install Go 1.26 or newer)");
     }
   }
 }

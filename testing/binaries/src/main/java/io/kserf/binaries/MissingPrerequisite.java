@@ -21,12 +21,12 @@ public final class MissingPrerequisite {
    * Skips the calling test and prints what is missing. With {@code CI=true} the test fails instead,
    * because CI must run every test.
    *
-   * @param what what is missing, and how to get it
+   * @param what which tests are skipped, what is missing, and how to get it
    * @return never returns normally
    */
   public static AssertionError skipOrFail(String what) {
     if ("true".equals(System.getenv("CI"))) {
-      throw new AssertionError(what);
+      throw new AssertionError("CI=true does not allow skipping " + what);
     }
     return skip(what);
   }
@@ -39,7 +39,7 @@ public final class MissingPrerequisite {
    */
   public static AssertionError skip(String what) {
     if (REPORTED.add(what)) {
-      CONSOLE.println("==> SKIPPED: " + what);
+      CONSOLE.println("SKIPPED: " + what);
     }
     return Assumptions.abort(what);
   }

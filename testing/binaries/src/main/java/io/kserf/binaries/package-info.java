@@ -1,5 +1,5 @@
 /**
- * Test support: third-party programs, free ports, the repository's files, and skipping tests whose
+ * Test support: third-party programs, free ports, deadlines, the repository's files, and skipping tests whose
  * prerequisites are missing.
  */
 @NullMarked

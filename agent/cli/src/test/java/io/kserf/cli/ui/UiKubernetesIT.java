@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -21,6 +22,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
  * the docs, run this test with {@code -Dkserf.ui.write=true}.
  */
 @ExtendWith(BrowserOfTests.class)
+@Tag("full")
 class UiKubernetesIT {
   private final ChromeDriver browser;
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.By;
@@ -21,6 +22,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 /** The web page in a browser, with simulated members. */
 @ExtendWith(BrowserOfTests.class)
+@Tag("full")
 class UiPageIT {
   private static final String HOST = "127.0.0.1";
 

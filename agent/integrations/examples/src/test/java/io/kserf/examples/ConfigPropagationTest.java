@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.kserf.node.Serf;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("full")
 class ConfigPropagationTest {
   private static final Map<String, String> INITIAL = Map.of("log_level", "info");
 

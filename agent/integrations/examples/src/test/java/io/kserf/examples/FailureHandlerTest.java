@@ -8,9 +8,11 @@ import io.kserf.serf.SerfMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("full")
 class FailureHandlerTest {
   private static final Duration NEVER = Duration.ofDays(1);
 

@@ -7,10 +7,12 @@ import io.kserf.node.Serf;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class LoadBalancerPoolTest {
   @RegisterExtension final ExampleCluster cluster = new ExampleCluster("127.83.5");
   private final AtomicInteger reloads = new AtomicInteger();

@@ -7,6 +7,7 @@ import io.kserf.node.Serf;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each example starts from its command line, and joins the given cluster. */
+@Tag("full")
 class ProgramsTest {
   @RegisterExtension final ExampleCluster cluster = new ExampleCluster("127.83.7");
   @TempDir Path directory;

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.node.Serf;
 import io.kserf.swim.Address;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("full")
 class ServiceDiscoveryTest {
   @RegisterExtension final ExampleCluster cluster = new ExampleCluster("127.83.1");
 

@@ -3,6 +3,7 @@ package io.kserf.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * runs in its own JVM, so unrelated objects do not affect the results, which are repeatable to a
  * tenth of a byte.
  */
+@Tag("full")
 class AgentFootprintIT {
   private static final int MEMBERS = 10_000;
   private static AgentFootprint.Bytes bytes;

@@ -27,7 +27,6 @@ public enum Binary {
   private static final String NAMED = System.getProperty("kserf.binary", "");
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-  private final Lazy<Path> path = new Lazy<>(this::find);
 
   /** HashiCorp's oldest version that is available here. */
   static Binary oldestSerf() {
@@ -41,7 +40,11 @@ public enum Binary {
 
   /** Returns the program's path. If the program is missing, skips the test, or fails it in CI. */
   public Path orSkip() {
-    return path.get();
+    return switch (this) {
+      case SERF -> FetchedBinary.SERF.orSkip();
+      case SERF_0_9 -> FetchedBinary.SERF_0_9.orSkip();
+      case KSERF -> built();
+    };
   }
 
   /**
@@ -70,14 +73,6 @@ public enum Binary {
     return CommandRun.run(DEADLINE, line);
   }
 
-  private Path find() {
-    return switch (this) {
-      case SERF -> FetchedBinary.SERF.orSkip();
-      case SERF_0_9 -> FetchedBinary.SERF_0_9.orSkip();
-      case KSERF -> built();
-    };
-  }
-
   /** The program from this build, or the executable that {@code kserf.binary} names. */
   private static Path built() {
     if (!NAMED.isEmpty()) {
@@ -85,7 +80,7 @@ public enum Binary {
     }
     if (!Files.exists(Repository.path("agent/app/target/quarkus-app/quarkus-run.jar"))) {
       throw MissingPrerequisite.skipOrFail(
-          "kserf is not built: run ./mvnw package -pl agent/app -am, or the whole build");
+          "the tests with kserf agents (run ./mvnw package -pl agent/app -am first)");
     }
     return Repository.path("agent/bin/kserf");
   }

@@ -8,10 +8,12 @@ import io.kserf.interop.Hosts.Side;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Agents of both kinds on separate hosts find each other by multicast DNS. */
+@Tag("full")
 class DiscoveryIT {
   // Without this, HashiCorp's agent logs that it cannot send its queries over IPv6.
   private static final String ON_ETH0 = "-mdns-iface=eth0";

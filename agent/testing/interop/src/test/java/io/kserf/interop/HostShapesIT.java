@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Agents of both kinds on hosts with the same interfaces, without a configured name or address:
  * they choose the same address to advertise, listen on the same addresses, and form one cluster.
  */
+@Tag("full")
 class HostShapesIT {
   private static final String IPV4 =
       "ip addr add 10.77.0.%1$d/24 dev eth0; ip route add default via 10.77.0.254;";

@@ -10,10 +10,12 @@ import static org.awaitility.Awaitility.await;
 import io.kserf.interop.Hosts.Side;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Members of both kinds in a cluster that uses IPv6. */
+@Tag("full")
 class Ipv6IT {
   @RegisterExtension final Hosts hosts = new Hosts();
   @RegisterExtension final MixedCluster cluster = new MixedCluster();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three of HashiCorp's agents, the first of them of an old version if it is available, and three of
+ * Three of HashiCorp's agents and three of
  * ours in one cluster: changes of tags and keys, events, queries, failures, restarts, name
  * conflicts and leaves.
  */
@@ -40,7 +40,7 @@ class LargerClusterIT {
   void startAClusterOfSix() {
     cluster.encryptWith(MixedCluster.KEY);
     cluster.inProfile("lan");
-    theirs1 = agent("theirs-1", Binary.oldestSerf());
+    theirs1 = agent("theirs-1", firstSerf());
     theirs2 = agent("theirs-2", Binary.SERF);
     theirs3 = agent("theirs-3", Binary.SERF);
     ours1 = agent("ours-1", Binary.KSERF);
@@ -55,6 +55,11 @@ class LargerClusterIT {
     theirs3.join(ours2);
     ours3.join(theirs3);
     awaitAllAlive(all);
+  }
+
+  /** The version of the first of HashiCorp's agents. */
+  Binary firstSerf() {
+    return Binary.SERF;
   }
 
   private AgentPeer agent(String name, Binary kind) {

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code kserf members -spectate -as} on HashiCorp memberlist clusters without Serf. */
 @Order(5)
+@Tag("full")
 class MemberlistIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 

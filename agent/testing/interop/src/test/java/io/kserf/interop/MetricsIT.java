@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Both kinds of agents send the same metrics of one cluster in the same form. */
 @Order(1)
+@Tag("full")
 class MetricsIT {
   /** Queues are measured every 30 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(75);

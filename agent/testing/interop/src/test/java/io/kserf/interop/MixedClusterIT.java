@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Our library and HashiCorp's agent: each must treat the other like a member of its own kind. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(SerfVariant.class)
+@Tag("full")
 class MixedClusterIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 

@@ -45,7 +45,7 @@ public final class Namespace implements AutoCloseable {
       whyNot.append("%n  %s: %s".formatted(String.join(" ", unshare), result.output().strip()));
     }
     throw MissingPrerequisite.skipOrFail(
-        "no network namespaces with bridges here: install util-linux and iproute2, and run the"
+        "the tests with network namespaces: install util-linux and iproute2, and run the"
             + " tests as root or allow unprivileged user namespaces; tried"
             + whyNot);
   }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The link between two halves of a cluster is cut and restored. Each half has both kinds of agent.
  */
 @Order(3)
+@Tag("full")
 class PartitionIT {
   @RegisterExtension final Hosts hosts = new Hosts();
   @RegisterExtension final MixedCluster cluster = new MixedCluster();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A cluster in {@code wan}, the slowest profile. {@link LargerClusterIT} and others run in {@code
  * lan}, and tests that set no profile in {@code local}.
  */
+@Tag("full")
 class ProfilesIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 

@@ -11,6 +11,7 @@ import io.kserf.interop.Hosts.Side;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(
     value = Binary.class,
     names = {"SERF", "KSERF"})
+@Tag("full")
 class ReplacementIT {
   @RegisterExtension final Hosts hosts = new Hosts();
   @RegisterExtension final MixedCluster cluster = new MixedCluster();

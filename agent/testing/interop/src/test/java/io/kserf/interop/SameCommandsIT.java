@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * stdout and stderr must match HashiCorp's, except for documented differences.
  */
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("full")
 class SameCommandsIT {
   private static final String TOKEN = "sesame";
   private static final List<Binary> PROGRAMS = List.of(Binary.SERF, Binary.KSERF);

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 /** A terminal with a shell, provided by a private tmux server. */
 final class Screen implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
-  private static final Lazy<Path> TMUX = new Lazy<>(FetchedBinary.TMUX::orSkip);
 
   private final Path socket;
 
@@ -27,7 +26,7 @@ final class Screen implements AutoCloseable {
   }
 
   private String tmux(String... words) {
-    var line = new ArrayList<>(List.of(TMUX.get().toString(), "-u", "-f", "/dev/null"));
+    var line = new ArrayList<>(List.of(FetchedBinary.TMUX.orSkip().toString(), "-u", "-f", "/dev/null"));
     line.addAll(List.of("-S", socket.toString()));
     line.addAll(List.of(words));
     CommandRun.Result result = CommandRun.run(DEADLINE, line);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A restarted agent rejoins its cluster, regardless of which kind of agent wrote the snapshot. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Succession.class)
+@Tag("full")
 class SnapshotIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 

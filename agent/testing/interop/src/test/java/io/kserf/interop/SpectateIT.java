@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests {@code kserf members}, {@code monitor} and {@code agent} with {@code -spectate}, against
  * HashiCorp's agents with the ports and tags of Consul and Nomad.
  */
+@Tag("full")
 class SpectateIT {
   private static final String OTHER_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
 

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A spectator follows a cluster of HashiCorp's agents without the cluster noticing. */
+@Tag("full")
 class SpectatorIT {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 

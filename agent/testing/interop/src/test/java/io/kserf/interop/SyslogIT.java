@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks what an agent sends to syslog, with {@code /dev} replaced by a test directory. */
+@Tag("full")
 class SyslogIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -66,7 +68,7 @@ class SyslogIT {
       whyNot.append("%n  unshare %s: %s".formatted(unshare, result.output().strip()));
     }
     throw MissingPrerequisite.skipOrFail(
-        "no mount namespaces here: install util-linux, and run the tests as root or allow"
+        "the tests with mount namespaces: install util-linux, and run the tests as root or allow"
             + " unprivileged user namespaces; tried"
             + whyNot);
   }
@@ -79,7 +81,7 @@ class SyslogIT {
 
   private BackgroundProcess daemon() {
     if (CommandRun.run(DEADLINE, List.of("sh", "-c", "command -v python3")).exitCode() != 0) {
-      throw MissingPrerequisite.skipOrFail("no python3 to receive what goes to syslog: install it");
+      throw MissingPrerequisite.skipOrFail("the tests with syslog (install python3, which receives the messages)");
     }
     var daemon =
         new BackgroundProcess(List.of("python3", "-c", DAEMON, socket.toString()), received);

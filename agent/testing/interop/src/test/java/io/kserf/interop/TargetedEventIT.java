@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests targeted events in mixed clusters. Selected HashiCorp members receive a query, selected
  * Kserf members receive an event, and other members receive nothing.
  */
+@Tag("full")
 class TargetedEventIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 

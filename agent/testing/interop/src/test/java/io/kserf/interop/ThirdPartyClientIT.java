@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Third-party clients for HashiCorp's agent work with ours, with the same results. */
 @ParameterizedClass(name = "{0} against {1}")
 @MethodSource("everyClientAgainstEitherAgent")
+@Tag("full")
 class ThirdPartyClientIT {
   private static final Duration DEADLINE = Duration.ofMinutes(5);
   private static final String TOKEN = "sesame";

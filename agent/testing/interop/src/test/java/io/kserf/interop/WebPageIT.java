@@ -10,11 +10,13 @@ import io.kserf.rpc.RpcOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("full")
 class WebPageIT {
   private static final String NEW_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
 

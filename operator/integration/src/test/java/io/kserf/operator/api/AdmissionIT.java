@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(SharedApiServer.class)
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("full")
 class AdmissionIT {
   private static final Map<Refused, String> REFUSALS = new HashMap<>();
   private static final Map<Accepted, String> OUTCOMES = new HashMap<>();

@@ -17,6 +17,7 @@ import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A Java program that uses the custom resources; docs/reference/custom-resources.md shows its
  * middle part.
  */
+@Tag("full")
 class JavaClientIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

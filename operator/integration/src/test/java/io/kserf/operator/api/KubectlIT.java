@@ -11,10 +11,12 @@ import io.kserf.rpc.protocol.RpcQueryRecord;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What users do with kubectl while the operator runs. */
+@Tag("full")
 class KubectlIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

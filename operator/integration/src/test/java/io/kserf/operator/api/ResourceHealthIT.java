@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the script in deploy/argocd, and {@code kubectl wait} by the conditions that
  * docs/get-started/install.md names.
  */
+@Tag("full")
 class ResourceHealthIT {
   private static final Duration SOON = Duration.ofSeconds(90);
 

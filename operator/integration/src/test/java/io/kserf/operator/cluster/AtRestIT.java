@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many requests the operator sends while nothing changes, counted in its own client. */
 @Order(1)
+@Tag("full")
 class AtRestIT {
   private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The operator makes separated agents join each other, at a real API server. */
+@Tag("full")
 class JoinIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

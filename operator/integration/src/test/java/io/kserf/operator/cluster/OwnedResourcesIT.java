@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes by other clients to the objects of a SerfCluster, at a real API server. */
 @Order(1)
+@Tag("full")
 class OwnedResourcesIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * server, because this would also affect the operators of other tests.
  */
 @Order(2)
+@Tag("full")
 class PodMonitorIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

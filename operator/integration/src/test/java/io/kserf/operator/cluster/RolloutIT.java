@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Updates of the agents at a real API server; the test does the work of the DaemonSet controller
  * and of kubelets.
  */
+@Tag("full")
 class RolloutIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

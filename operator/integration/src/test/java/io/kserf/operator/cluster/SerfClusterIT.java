@@ -28,10 +28,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The reconciler of SerfClusters at a real API server, with fake agents. */
+@Tag("full")
 class SerfClusterIT {
   private static final Duration SOON = Duration.ofSeconds(90);
 

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Problems that admission cannot detect are reported in conditions, until their cause is fixed. */
 @Order(1)
+@Tag("full")
 class TroubleIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

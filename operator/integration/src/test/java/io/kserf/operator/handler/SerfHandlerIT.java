@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * SerfHandlers at a real API server. The agents gossip nothing, but deliver with the real agent's
  * code, and the pods are real HTTP servers.
  */
+@Tag("full")
 class SerfHandlerIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final String ALLOW_ALL = "allowedNamespaces: {from: All}";

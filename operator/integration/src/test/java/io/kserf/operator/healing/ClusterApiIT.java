@@ -7,11 +7,13 @@ import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.util.Locale;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Healing of nodes that are Cluster API's Machines, at a real API server. */
 @Order(2)
+@Tag("full")
 class ClusterApiIT {
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 

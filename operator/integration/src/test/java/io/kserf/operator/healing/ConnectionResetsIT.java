@@ -23,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every node.
  */
 @Order(1)
+@Tag("full")
 class ConnectionResetsIT implements SyncServer.Receiver {
   private static final String NAME = "fleet-reset-connections";
   private static final String ENABLED = QUICK + ", traffic: {resetConnections: {enabled: true}}";

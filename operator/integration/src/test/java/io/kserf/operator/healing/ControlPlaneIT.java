@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.OwnOperator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Two operators, each with its own namespace and cluster, on one Kubernetes cluster. */
 @ResourceLock("control-plane")
 @OwnOperator
+@Tag("full")
 class ControlPlaneIT {
   private static final String POLICY = QUICK + ", steps: [{cordon: {}}]";
 

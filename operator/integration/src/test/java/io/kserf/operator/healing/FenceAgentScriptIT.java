@@ -18,10 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the entry point of the image kserf-fence-agents with Debian's agents and ipmi_sim. */
+@Tag("full")
 class FenceAgentScriptIT {
   private static final String IPMI = "fence_ipmilan";
   private static final String PASSWORD = "correct-horse";

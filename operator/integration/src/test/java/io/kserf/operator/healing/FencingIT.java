@@ -24,11 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Fences and their built-in methods, with a real API server. */
 @Order(1)
+@Tag("full")
 class FencingIT {
   private static final String REDFISH = "{redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}}";
 

@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** User events by which the cluster learns of a lost or drained node, at a real API server. */
 @Order(2)
+@Tag("full")
 class HealingAnnouncementsIT {
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 

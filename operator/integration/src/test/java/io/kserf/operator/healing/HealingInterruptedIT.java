@@ -18,11 +18,13 @@ import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.Edits;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Healing when the operator is stopped in the middle, or lacks permissions. */
 @OwnOperator
+@Tag("full")
 class HealingInterruptedIT {
   private static final String STEPS =
       "steps: [{taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"

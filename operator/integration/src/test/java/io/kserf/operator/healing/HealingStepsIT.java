@@ -27,11 +27,13 @@ import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Steps of a healing that affect more than the node, at a real API server. */
 @Order(1)
+@Tag("full")
 class HealingStepsIT {
   private static final String JOB =
       "{job: {template: {spec: {restartPolicy: Never, containers: [{name: power, image:"

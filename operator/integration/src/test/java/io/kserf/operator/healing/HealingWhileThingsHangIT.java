@@ -18,11 +18,13 @@ import io.kserf.operator.fixtures.HangingWebhook;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Admission webhooks hang just when the node that served them has died. */
 @Order(2)
+@Tag("full")
 class HealingWhileThingsHangIT {
   private static final int STEPS = 6;
   private static final String NO_NODES = "nodeSelector: {matchLabels: {pool: none}}";

@@ -13,10 +13,12 @@ import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The node that dies ran the leading operator, the controller-manager, or an admission webhook. */
+@Tag("full")
 class HealingWithoutLeadersIT {
   @RegisterExtension final HealingFixture healing = new HealingFixture();
   private final Applications apps = new Applications(healing);

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script in deploy/samples/patroni.yaml with the permissions that the sample grants. */
 @ExtendWith(SharedApiServer.class)
+@Tag("full")
 class PatroniSampleIT {
   private static final String NAMESPACE = "patroni-sample";
   private static final String ACCOUNT = "release-patroni-lock";

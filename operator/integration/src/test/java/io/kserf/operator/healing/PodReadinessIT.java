@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.operator.fixtures.OwnOperator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Which pods of a lost node are marked not ready, with a real API server. */
+@Tag("full")
 class PodReadinessIT {
   @RegisterExtension final HealingFixture healing = new HealingFixture();
   private final Applications apps = new Applications(healing);

@@ -21,11 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Healing at a real API server: what is done to nodes, and undone. */
 @Order(1)
+@Tag("full")
 class SerfHealingPolicyIT {
   private static final String STEPS =
       "steps: [{after: 0s, taint: {key: kserf.io/unreachable, effect: NoExecute}}, {cordon: {}}]";

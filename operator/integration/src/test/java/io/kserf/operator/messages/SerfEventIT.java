@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The reconciler of SerfEvents at a real API server, with a fake agent. */
+@Tag("full")
 class SerfEventIT {
   private static final Duration SOON = Duration.ofSeconds(90);
 

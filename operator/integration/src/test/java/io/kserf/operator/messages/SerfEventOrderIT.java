@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Events of a cluster are sent in the order of their creation, at a real API server. */
+@Tag("full")
 class SerfEventOrderIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

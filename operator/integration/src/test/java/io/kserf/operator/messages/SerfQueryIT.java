@@ -24,10 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The reconciler of SerfQueries at a real API server, with a fake agent. */
+@Tag("full")
 class SerfQueryIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A client and an API server whose machine dies without closing its connections. */
 @ExtendWith(SharedApiServer.class)
+@Tag("full")
 class ApiConnectionsIT {
   /** Shorter than the five minutes after which the client renews a watch by itself. */
   private static final Duration SOON = Duration.ofMinutes(1);

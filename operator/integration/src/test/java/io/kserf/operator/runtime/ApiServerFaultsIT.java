@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * front of it reports that it is overloaded (429) or that a watch has expired (410).
  */
 @ExtendWith(SharedApiServer.class)
+@Tag("full")
 class ApiServerFaultsIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -10,11 +10,13 @@ import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.ApiServer;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An operator that watches two namespaces, each with a SerfCluster of the same name. */
 @OwnOperator
+@Tag("full")
 class SeveralNamespacesIT {
   private static final Duration SOON = Duration.ofSeconds(90);
 

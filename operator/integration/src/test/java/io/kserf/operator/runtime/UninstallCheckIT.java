@@ -7,11 +7,13 @@ import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The chart's pre-delete hook runs with the operator's permissions. */
 @ExtendWith(SharedApiServer.class)
+@Tag("full")
 class UninstallCheckIT {
   @Test
   void itRefusesUntilItsCommandsHaveRunAndIgnoresOtherReleases(ApiServer api) {

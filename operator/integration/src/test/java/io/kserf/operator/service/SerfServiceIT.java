@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The reconciler of SerfServices at a real API server, with a fake agent. */
+@Tag("full")
 class SerfServiceIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

@@ -7,6 +7,7 @@ import io.kserf.interop.Namespace;
 import io.kserf.swim.Address;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that {@link AdvertisedAddress} picks the same address as HashiCorp's serf, for various
  * interfaces and routes. The hosts are network namespaces in which serf runs briefly.
  */
+@Tag("full")
 class PickedAddressIT {
   private static final Pattern PICKED =
       Pattern.compile("EventMemberJoin: x (\\S+)|(no private IP address found)");

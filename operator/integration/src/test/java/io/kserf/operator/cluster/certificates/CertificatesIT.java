@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Certificates of operator and agents at a real API server, with agents that use mutual TLS. */
+@Tag("full")
 class CertificatesIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

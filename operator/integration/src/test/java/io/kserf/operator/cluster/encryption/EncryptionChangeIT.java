@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * agents that record whether one could not read another's gossip.
  */
 @OwnOperator
+@Tag("full")
 class EncryptionChangeIT {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final String CLEAR = "encryption: {mode: Disabled, allowUnencrypted: true}";

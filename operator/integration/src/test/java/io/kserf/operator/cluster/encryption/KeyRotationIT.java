@@ -23,12 +23,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Keys change while agents run: the operator at a real API server, with fake agents. */
 @Order(1)
 @OwnOperator
+@Tag("full")
 class KeyRotationIT {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final String USERS_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A controller with a limit of two SerfHandlers, at a real API server. */
 @ExtendWith(SharedApiServer.class)
+@Tag("full")
 class TenantControllerIT {
   private static final Duration SOON = Duration.ofSeconds(90);
 

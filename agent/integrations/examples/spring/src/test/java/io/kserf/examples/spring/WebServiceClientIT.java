@@ -9,8 +9,10 @@ import io.kserf.discovery.testing.WebServers;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class WebServiceClientIT {
   private static WebServers servers;
   private static TestApplication application;
