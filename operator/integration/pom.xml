@@ -13,11 +13,8 @@
   <name>Kserf: the operator with an API server and agents</name>
 
   <properties>
-    <!--
-      How many integration tests run at a time. They wait most of the time, and six keep two cores busy. With eight, their servers and
-      operators live longer, and the same tests take more CPU time.
-    -->
-    <it.parallel>6</it.parallel>
+    <!-- How many integration tests run at a time for each CPU. They wait for servers most of the time. -->
+    <it.tests-per-cpu>3</it.tests-per-cpu>
   </properties>
 
   <dependencies>
@@ -124,9 +121,9 @@
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = concurrent
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallel}
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${it.parallel}
+              junit.jupiter.execution.parallel.config.strategy = dynamic
+              junit.jupiter.execution.parallel.config.dynamic.factor = ${it.tests-per-cpu}
+              junit.jupiter.execution.parallel.config.dynamic.max-pool-size-factor = 1
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>

@@ -75,7 +75,8 @@ final class AgentProcess implements AutoCloseable {
       throws IOException {
     var probe = new ProcessBuilder("sh", "-c", "unshare -r " + namespaces + " true");
     if (probe.start().onExit().join().exitValue() != 0) {
-      throw MissingPrerequisite.skipOrFail("the tests of isolated agents (they need Linux with user namespaces)");
+      throw MissingPrerequisite.skipOrFail(
+          "the tests of isolated agents (they need Linux with user namespaces)");
     }
     var command = new ArrayList<>(List.of("unshare", "-r", namespaces, "sh", "-ec"));
     command.addAll(List.of(setup + "; exec \"$0\" \"$@\"", launcher()));

@@ -2,7 +2,6 @@ package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.binaries.FetchedBinary;
 import io.kserf.cli.command.AgentFlags;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.rpc.protocol.RpcEncoder;
@@ -17,10 +16,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;

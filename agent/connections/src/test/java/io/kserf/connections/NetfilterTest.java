@@ -43,7 +43,8 @@ class NetfilterTest {
                 "ip link set lo up && echo ready && exec cat")
             .start();
     if (!"ready".equals(namespace.inputReader().readLine())) {
-      throw MissingPrerequisite.skipOrFail("the tests with a firewall (they need root or unprivileged user namespaces)");
+      throw MissingPrerequisite.skipOrFail(
+          "the tests with a firewall (they need root or unprivileged user namespaces)");
     }
   }
 

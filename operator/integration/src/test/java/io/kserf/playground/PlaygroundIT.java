@@ -44,7 +44,8 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
  * Long scenarios in the playground, on a machine without Java: key rotations, failures and an
- * update. {@link MainPathIT} has the short ones. Each test leaves a healthy playground for the next.
+ * update. {@link MainPathIT} has the short ones. Each test leaves a healthy playground for the
+ * next.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(2) // Starts after the busiest part of the build, in which its nine programs would starve.

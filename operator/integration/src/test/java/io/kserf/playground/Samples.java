@@ -64,7 +64,8 @@ final class Samples {
     apply("serfhealingpolicy.yaml", "report-lost-nodes.yaml", "consul.yaml");
     playground.awaitCondition("serfhealingpolicy/heal", "Ready");
     // There is no Consul here, so the SerfCluster can only report what is missing.
-    playground.awaitField("serfcluster/consul", "{.status.conditions[?(@.type=='Ready')].status}", "False");
+    playground.awaitField(
+        "serfcluster/consul", "{.status.conditions[?(@.type=='Ready')].status}", "False");
     playground.shell(
         "cd deploy/samples; kubectl delete -f serfhealingpolicy.yaml -f report-lost-nodes.yaml"
             + " -f consul.yaml");

@@ -27,7 +27,6 @@ public enum Binary {
   private static final String NAMED = System.getProperty("kserf.binary", "");
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-
   /** HashiCorp's oldest version that is available here. */
   static Binary oldestSerf() {
     try {

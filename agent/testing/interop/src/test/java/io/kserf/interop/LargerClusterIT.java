@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three of HashiCorp's agents and three of
- * ours in one cluster: changes of tags and keys, events, queries, failures, restarts, name
- * conflicts and leaves.
+ * Three of HashiCorp's agents and three of ours in one cluster: changes of tags and keys, events,
+ * queries, failures, restarts, name conflicts and leaves.
  */
 @Order(2)
 class LargerClusterIT {

@@ -26,7 +26,8 @@ final class Screen implements AutoCloseable {
   }
 
   private String tmux(String... words) {
-    var line = new ArrayList<>(List.of(FetchedBinary.TMUX.orSkip().toString(), "-u", "-f", "/dev/null"));
+    var line =
+        new ArrayList<>(List.of(FetchedBinary.TMUX.orSkip().toString(), "-u", "-f", "/dev/null"));
     line.addAll(List.of("-S", socket.toString()));
     line.addAll(List.of(words));
     CommandRun.Result result = CommandRun.run(DEADLINE, line);

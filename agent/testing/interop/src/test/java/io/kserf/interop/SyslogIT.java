@@ -81,7 +81,8 @@ class SyslogIT {
 
   private BackgroundProcess daemon() {
     if (CommandRun.run(DEADLINE, List.of("sh", "-c", "command -v python3")).exitCode() != 0) {
-      throw MissingPrerequisite.skipOrFail("the tests with syslog (install python3, which receives the messages)");
+      throw MissingPrerequisite.skipOrFail(
+          "the tests with syslog (install python3, which receives the messages)");
     }
     var daemon =
         new BackgroundProcess(List.of("python3", "-c", DAEMON, socket.toString()), received);
