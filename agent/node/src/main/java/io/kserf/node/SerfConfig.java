@@ -13,6 +13,7 @@ import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.Telemetry;
+import io.kserf.swim.Timing;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;
 import io.netty.channel.EventLoopGroup;
@@ -47,6 +48,7 @@ public final class SerfConfig implements Cloneable {
   // These fields are only changed by with(), on a new copy.
   private Profile profile;
   private @Nullable Duration failureTimeout;
+  private @Nullable Duration tcpTimeout;
   String name = "";
   HostPort bind = new HostPort("0.0.0.0", DEFAULT_PORT);
   @Nullable HostPort advertise;
@@ -124,6 +126,11 @@ public final class SerfConfig implements Cloneable {
   public SerfConfig failureTimeout(Duration timeout) {
     SettingsValidator.requirePositive("failure timeout", timeout);
     return with(c -> c.failureTimeout = timeout);
+  }
+
+  /** Replaces the profile's time limit for an exchange over TCP, which a starved test can reach. */
+  SerfConfig tcpTimeout(Duration timeout) {
+    return with(c -> c.tcpTimeout = timeout);
   }
 
   /**
@@ -437,13 +444,41 @@ public final class SerfConfig implements Cloneable {
           "the advertised address %s is in none of the allowed networks %s"
               .formatted(advertised, allowedSources.allowed()));
     }
-    var preset = SwimConfig.of(profile, memberName, advertised);
+    var preset = withTcpTimeout(SwimConfig.of(profile, memberName, advertised));
     return (failureTimeout == null ? preset : preset.withFailureTimeout(failureTimeout))
         .withProtocol(protocol)
         .withWireOptions(wireOptions())
         .withAllowedSources(allowedSources)
         .withPacing(pacing)
         .withExtendedDetection(extendedDetection);
+  }
+
+  private SwimConfig withTcpTimeout(SwimConfig preset) {
+    if (tcpTimeout == null) {
+      return preset;
+    }
+    Timing timing = preset.timing();
+    return new SwimConfig(
+        preset.name(),
+        preset.advertise(),
+        preset.protocolCurrent(),
+        preset.wireOptions(),
+        new Timing(
+            tcpTimeout,
+            timing.indirectChecks(),
+            timing.retransmitMult(),
+            timing.suspicionMult(),
+            timing.suspicionMaxTimeoutMult(),
+            timing.pushPullInterval(),
+            timing.probeInterval(),
+            timing.probeTimeout(),
+            timing.awarenessMaxMultiplier(),
+            timing.gossipInterval(),
+            timing.gossipNodes(),
+            timing.gossipToTheDeadTime()),
+        preset.allowedSources(),
+        preset.pacing(),
+        preset.detection());
   }
 
   private WireOptions wireOptions() {

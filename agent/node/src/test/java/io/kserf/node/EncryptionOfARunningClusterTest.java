@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.kserf.serf.SerfException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -54,11 +55,16 @@ class EncryptionOfARunningClusterTest {
     for (Serf member : cluster) {
       member.setEncryption(keys, acceptClear, sendClear);
       for (Serf one : cluster) {
-        Members.join(one, cluster.stream().filter(other -> other != one).toList());
+        for (Serf other : cluster) {
+          if (other != one) {
+            Members.join(one, other);
+          }
+        }
         String event = "event-" + sent++;
         one.userEvent(event, new byte[0], false);
         await(event)
             .atMost(SOON)
+            .pollInterval(Duration.ofMillis(10))
             .until(
                 () ->
                     cluster.stream().allMatch(m -> members.received(m).contains("user " + event)));

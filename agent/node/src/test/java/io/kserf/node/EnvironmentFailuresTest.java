@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,18 @@ class EnvironmentFailuresTest {
       halfOpen.getOutputStream().write(6);
       join(b, a);
       awaitStatus(a, "b", MemberStatus.ALIVE);
-      // The profile "local" gives a stream one second.
+    }
+  }
+
+  @Test
+  void aHalfOpenConnectionIsClosedAfterTheTcpTimeout() throws Exception {
+    Serf a = members.start("a", config -> config.tcpTimeout(Duration.ofMillis(200)));
+
+    try (var halfOpen = new Socket()) {
+      halfOpen.setSoTimeout((int) SOON.toMillis());
+      halfOpen.connect(socketOf(a));
+      halfOpen.getOutputStream().write(6);
+
       assertThat(BareSockets.isClosedByPeer(halfOpen)).isTrue();
     }
   }

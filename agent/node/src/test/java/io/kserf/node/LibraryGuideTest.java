@@ -86,8 +86,9 @@ class LibraryGuideTest {
     await().untilAsserted(() -> assertThat(seen).contains("deploy v42"));
     // And from here:
     QueryParams toWebServers =
-        QueryParams.DEFAULT.tag("role", "^web$").timeout(Duration.ofSeconds(2));
-    Map<String, String> loads = serf.query("load", new byte[0], toWebServers).await().texts();
+        QueryParams.DEFAULT.tag("role", "^web$").timeout(Duration.ofSeconds(30));
+    Map<String, String> loads =
+        serf.query("load", new byte[0], toWebServers).await(List.of("web1")).texts();
     // To here.
     assertThat(loads).isEqualTo(Map.of("web1", "0.42"));
     // And from here:

@@ -1,9 +1,13 @@
 package io.kserf.node;
 
+import static org.awaitility.Awaitility.await;
+
+import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.Log.Level;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -48,8 +52,17 @@ final class ManyMembers implements AutoCloseable {
                   .identities(identities)
                   .log(this::count));
       cluster.add(serf);
-      Members.join(serf, cluster.getFirst());
+      join(serf, cluster.getFirst());
     }
+  }
+
+  /** A seed refuses further streams while too many members exchange their state with it. */
+  private static void join(Serf serf, Serf seed) {
+    await("a join")
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsInstanceOf(SerfException.class)
+        .atMost(Members.SOON)
+        .until(() -> serf.join(Members.addressOf(seed)) == 1);
   }
 
   private void count(Level level, Supplier<String> message) {

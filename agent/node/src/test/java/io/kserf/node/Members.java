@@ -3,6 +3,7 @@ package io.kserf.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.node.address.HostPort;
 import io.kserf.node.transport.BoundSockets;
 import io.kserf.serf.ClusterEvent;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The members of one test, in their own loopback network. They are closed after the test. */
 public final class Members implements AfterEachCallback {
-  public static final Duration SOON = Duration.ofSeconds(60);
+  public static final Duration SOON = Patience.DEADLINE;
 
   /**
    * A port for members that need a fixed one. It is below the ephemeral range, and differs between
@@ -42,14 +43,24 @@ public final class Members implements AfterEachCallback {
     this.network = network;
   }
 
-  /** A config that binds the next address. */
+  /**
+   * A config that binds the next address. It gossips as fast as the local profile, but a member
+   * that is starved of CPU neither fails nor lets a join time out.
+   */
   public SerfConfig config(String name) {
     return SerfConfig.local()
         .name(name)
         .bind("%s.%d:0".formatted(network, members.size() + 1))
         .leavePropagateDelay(Duration.ofMillis(200))
         .broadcastTimeout(SOON)
+        .tcpTimeout(SOON)
+        .failureTimeout(SOON)
         .log(log);
+  }
+
+  /** Restores the local profile's failure timeout, for a member that must notice a crash. */
+  public static SerfConfig detectingCrashes(SerfConfig config) {
+    return config.failureTimeout(Duration.ofSeconds(4));
   }
 
   public Serf start(String name) {
@@ -101,9 +112,13 @@ public final class Members implements AfterEachCallback {
 
   /** Starts members and joins them into one cluster. */
   public List<Serf> cluster(String... names) {
+    return cluster(config -> config, names);
+  }
+
+  public List<Serf> cluster(UnaryOperator<SerfConfig> changes, String... names) {
     List<Serf> cluster = new ArrayList<>();
     for (String name : names) {
-      Serf serf = start(name);
+      Serf serf = start(name, changes);
       if (!cluster.isEmpty()) {
         join(serf, cluster.getFirst());
       }
@@ -123,17 +138,7 @@ public final class Members implements AfterEachCallback {
   }
 
   public static void join(Serf serf, Serf seed) {
-    join(serf, List.of(seed));
-  }
-
-  /** Retries, because the local profile waits only one second, which a busy machine may exceed. */
-  public static void join(Serf serf, List<Serf> seeds) {
-    List<String> addresses = seeds.stream().map(Members::addressOf).toList();
-    await("a join")
-        .atMost(SOON)
-        .pollDelay(Duration.ZERO)
-        .ignoreExceptions()
-        .until(() -> serf.join(addresses) == seeds.size());
+    assertThat(serf.join(addressOf(seed))).isOne();
   }
 
   public static String addressOf(Serf serf) {

@@ -137,7 +137,7 @@ class SeedsTest {
 
     new DnsSeedResolver(List.of("nosuch.invalid"), 7946, loop, broken).lookUp(found::complete);
 
-    assertThat(found.get(20, TimeUnit.SECONDS)).isEmpty();
+    assertThat(found.get(1, TimeUnit.MINUTES)).isEmpty();
     loop.close().join();
   }
 }

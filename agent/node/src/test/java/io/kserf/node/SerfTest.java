@@ -252,7 +252,7 @@ class SerfTest {
 
   @Test
   void aCrashIsSeenAsAFailureAndTheReturnAsAJoin() {
-    List<Serf> cluster = members.cluster("a", "b", "c");
+    List<Serf> cluster = members.cluster(Members::detectingCrashes, "a", "b", "c");
     String address = addressOf(cluster.get(2));
 
     cluster.get(2).close();
@@ -267,7 +267,7 @@ class SerfTest {
 
   @Test
   void aForcedLeaveTurnsAFailureIntoALeave() {
-    List<Serf> cluster = members.cluster("a", "b", "c");
+    List<Serf> cluster = members.cluster(Members::detectingCrashes, "a", "b", "c");
     cluster.get(2).close();
     awaitStatus(cluster.get(0), "c", MemberStatus.FAILED);
 

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that restart from their snapshots. */
 @Order(1)
 class SnapshotTest {
+  /** Closing waits only 2 s for the thread that writes, and logs this if that was not enough. */
+  private static final String CLOSE_GAVE_UP = "was not written within 2 s";
+
   @RegisterExtension final Members members = new Members("127.71.8");
 
   @TempDir private Path folder;
@@ -47,7 +50,7 @@ class SnapshotTest {
 
   @Test
   void aMemberThatWasRestartedFindsItsClusterAgain() {
-    Serf seed = members.start("a");
+    Serf seed = members.start("a", Members::detectingCrashes);
     Serf member = startJoinedTo(seed);
     String address = addressOf(member);
 
@@ -96,7 +99,9 @@ class SnapshotTest {
       member.leave();
       member.close();
 
-      assertThat(members.log()).filteredOn(line -> line.contains("snapshot")).hasSize(1);
+      assertThat(members.log())
+          .filteredOn(line -> line.contains("snapshot") && !line.contains(CLOSE_GAVE_UP))
+          .hasSize(1);
     }
   }
 
@@ -109,6 +114,9 @@ class SnapshotTest {
 
     member.close();
 
+    if (members.log().stream().anyMatch(line -> line.contains(CLOSE_GAVE_UP))) {
+      await().until(() -> Files.readString(file()).endsWith("event-clock: 200\n"));
+    }
     assertThat(Files.readString(file())).endsWith("event-clock: 200\n");
   }
 

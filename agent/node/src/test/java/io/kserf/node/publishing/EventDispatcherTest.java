@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
@@ -59,13 +60,12 @@ class EventDispatcherTest {
                 Thread.currentThread().interrupt();
               }
             });
-    List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
+    var seen = new LinkedBlockingQueue<Integer>();
     CompletableFuture<Void> quick = events.subscribe(event -> seen.add(number(event)));
 
     for (int i = 0; i < EventDispatcher.BACKLOG + 2; i++) {
       events.publish(event(i));
-      int published = i + 1;
-      await().pollDelay(java.time.Duration.ZERO).until(() -> seen.size() == published);
+      assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo(i);
     }
     gate.countDown();
 

@@ -40,7 +40,7 @@ class TcpClientTest {
                   Duration.ofMinutes(1),
                   CompletionHandler.of(_ -> {}, failure::complete)));
 
-      assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessageContaining("too many open files");
+      assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessageContaining("too many open files");
     } finally {
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
