@@ -38,7 +38,7 @@ class AsyncRpcTest {
   }
 
   private static RpcClient connect(FakeRpcServer agent) {
-    return RpcClient.connect(RpcOptions.of(agent.address()));
+    return RpcClient.connect(agent.options());
   }
 
   private static <T> T get(CompletionStage<T> stage) throws Exception {

@@ -2,6 +2,7 @@ package io.kserf.rpc;
 
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.rpc.protocol.MalformedRpcException;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcEncoder;
@@ -117,6 +118,11 @@ final class FakeRpcServer implements AutoCloseable {
 
   String address() {
     return server.getInetAddress().getHostAddress() + ":" + port();
+  }
+
+  /** Returns options for a client of this server, with timeouts that only guard against hanging. */
+  RpcOptions options() {
+    return RpcOptions.of(address()).withTimeouts(Patience.DEADLINE, Patience.DEADLINE);
   }
 
   @Override

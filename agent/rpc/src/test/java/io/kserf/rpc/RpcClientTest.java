@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.binaries.Patience;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEncoder;
@@ -60,9 +61,9 @@ class RpcClientTest {
                   };
               out.write(RpcEncoder.response(call.seq(), error));
             })) {
-      RpcClient.connect(RpcOptions.of(agent.address()).withAuthKey("s3cret")).close();
+      RpcClient.connect(agent.options().withAuthKey("s3cret")).close();
       assertThatThrownBy(
-              () -> RpcClient.connect(RpcOptions.of(agent.address()).withAuthKey("wrong")))
+              () -> RpcClient.connect(agent.options().withAuthKey("wrong")))
           .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isTrue())
           .hasMessage("Invalid authentication token");
     }
@@ -84,7 +85,7 @@ class RpcClientTest {
             FakeRpcServer.answering(
                 (call, out) ->
                     out.write(RpcEncoder.response(call.seq(), "Authentication required")));
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       assertRefused(() -> client.join(List.of("10.0.0.1"), false));
       assertRefused(client::gatherKeys);
       assertRefused(() -> client.installKey("AAAAAAAAAAAAAAAAAAAAAA=="));
@@ -113,7 +114,7 @@ class RpcClientTest {
                             call.seq(), "", new RpcResponse.MemberList(List.of(WEB))));
                   }
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       assertThatThrownBy(() -> client.join(List.of("10.0.0.9"), false)).hasMessage("no route");
       assertThat(client.members()).hasSize(1).first().returns("web1", RpcMember::name);
     }
@@ -133,7 +134,7 @@ class RpcClientTest {
                             call.seq(),
                             "1/2 nodes reported failure",
                             call.request() instanceof RpcRequest.ListKeys ? listed : changed)));
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       assertThat(client.removeKey("k"))
           .isEqualTo(
               new RpcKeys(
@@ -164,7 +165,7 @@ class RpcClientTest {
                     }
                   }
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       List<CompletableFuture<Double>> heights = new ArrayList<>();
       for (int i = 0; i < callers; i++) {
         String node = "n" + i;
@@ -205,7 +206,7 @@ class RpcClientTest {
                     }
                   }
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       client.stream("*", records::add);
       assertThat(client.members()).hasSize(1);
       assertThat(name(records.poll(1, TimeUnit.MINUTES))).isEqualTo("one");
@@ -228,7 +229,7 @@ class RpcClientTest {
                     default -> out.write(RpcEncoder.response(call.seq(), ""));
                   }
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       var stream = client.stream("*", records::add);
       stream.stop();
       stream.stop();
@@ -249,7 +250,7 @@ class RpcClientTest {
                       RpcEncoder.response(
                           call.seq(), type.equals("*") ? "" : "Invalid event filter"));
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       client.stream("raw:*", record -> {});
       assertThat(filters).containsExactly("raw:*", "*");
       filters.clear();
@@ -275,7 +276,7 @@ class RpcClientTest {
                           new RpcQueryRecord.Response("a", "0.42".getBytes(UTF_8))));
                   out.write(RpcEncoder.response(call.seq(), "", new RpcQueryRecord.Done()));
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       client.query(RpcQuery.of("load", new byte[0]), answers::add);
       assertThat(answers.poll(1, TimeUnit.MINUTES)).isEqualTo(new RpcQueryRecord.Ack("a"));
       assertThat(answers.poll(1, TimeUnit.MINUTES))
@@ -304,7 +305,7 @@ class RpcClientTest {
                   }
                   out.write(RpcEncoder.response(call.seq(), ""));
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       for (int i = 0; i < queries; i++) {
         client.query(RpcQuery.of("load", new byte[0]), answers::add).stop();
       }
@@ -320,8 +321,7 @@ class RpcClientTest {
     try (var agent = FakeRpcServer.answering((call, out) -> requests.add(call.request()));
         var client =
             RpcClient.connect(
-                RpcOptions.of(agent.address())
-                    .withTimeouts(Duration.ofSeconds(10), Duration.ofMillis(100)))) {
+                agent.options().withTimeouts(Patience.DEADLINE, Duration.ofMillis(100)))) {
       assertThatThrownBy(() -> client.stream("*", record -> {})).hasMessageContaining("0.1 s");
       assertThat(requests.take()).isEqualTo(new RpcRequest.StreamEvents("*"));
       assertThat(requests.poll(1, TimeUnit.MINUTES)).isEqualTo(new RpcRequest.Stop(2));
@@ -338,7 +338,7 @@ class RpcClientTest {
                     logLine(out, call.seq());
                   }
                 });
-        var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
+        var client = RpcClient.connect(agent.options())) {
       var called = new CompletableFuture<String>();
       client.monitor(
           "INFO",

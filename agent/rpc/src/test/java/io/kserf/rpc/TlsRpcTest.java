@@ -3,6 +3,7 @@ package io.kserf.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.binaries.Patience;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.rpc.tls.ClientTls;
@@ -57,7 +58,7 @@ class TlsRpcTest {
   void callsAreMadeOverTls() throws IOException {
     try (var agent = agent(authority.issue("127.0.0.1"));
         var client =
-            RpcClient.connect(RpcOptions.of(agent.address()).withTls(trusting(authority)))) {
+            RpcClient.connect(agent.options().withTls(trusting(authority)))) {
       client.forceLeave("gone", false);
     }
   }
@@ -65,7 +66,7 @@ class TlsRpcTest {
   @Test
   void anAgentWithAnInvalidCertificateIsRefused() throws IOException {
     try (var agent = agent(authority.issue("127.0.0.1"))) {
-      var options = RpcOptions.of(agent.address());
+      var options = agent.options();
       String the = "the certificate of agent %s ".formatted(agent.address());
       assertFailure(
           options.withTls(trusting(new TestAuthority("test"))), the + "was not issued by the CA ");
@@ -75,7 +76,7 @@ class TlsRpcTest {
     }
     try (var agent = agent(authority.issueExpired("127.0.0.1"))) {
       assertFailure(
-          RpcOptions.of(agent.address()).withTls(trusting(authority)),
+          agent.options().withTls(trusting(authority)),
           "the certificate of agent %s has expired".formatted(agent.address()));
     }
   }
@@ -90,7 +91,7 @@ class TlsRpcTest {
     TestCertificate own = clients.issue("operator");
     TestCertificate strange = authority.issue("operator");
     try (var agent = agent(demanding)) {
-      var options = RpcOptions.of(agent.address());
+      var options = agent.options();
       assertFailure(
           options.withTls(trusting(authority)),
           "agent %s requires a client certificate".formatted(agent.address()));
@@ -119,9 +120,9 @@ class TlsRpcTest {
     try (var plain = FakeRpcServer.answering((call, out) -> {});
         var tls = agent(authority.issue("127.0.0.1"))) {
       assertFailure(
-          RpcOptions.of(plain.address()).withTls(trusting(authority)),
+          plain.options().withTls(trusting(authority)),
           "agent %s closed the connection in the TLS handshake".formatted(plain.address()));
-      assertFailure(RpcOptions.of(tls.address()), "agent %s speaks TLS".formatted(tls.address()));
+      assertFailure(tls.options(), "agent %s speaks TLS".formatted(tls.address()));
     }
   }
 
@@ -135,7 +136,7 @@ class TlsRpcTest {
               client.close();
             })) {
       assertFailure(
-          RpcOptions.of(agent.address()).withTls(trusting(authority)),
+          agent.options().withTls(trusting(authority)),
           "agent %s closed the connection in the TLS handshake".formatted(agent.address()));
     }
   }
@@ -146,7 +147,8 @@ class TlsRpcTest {
         FakeRpcServer.behaving(
             client -> client.getInputStream().transferTo(OutputStream.nullOutputStream()))) {
       assertFailure(
-          RpcOptions.of(agent.address())
+          agent
+              .options()
               .withTls(trusting(authority))
               .withTimeouts(Duration.ofMillis(300), Duration.ofSeconds(15)),
           "agent %s did not answer 'handshake' within 0.3 s".formatted(agent.address()));
@@ -168,9 +170,10 @@ class TlsRpcTest {
             })) {
       var client =
           RpcClient.connect(
-              RpcOptions.of(agent.address())
+              agent
+                  .options()
                   .withTls(trusting(authority))
-                  .withTimeouts(Duration.ofSeconds(10), Duration.ofMillis(50)));
+                  .withTimeouts(Patience.DEADLINE, Duration.ofMillis(50)));
       byte[] payload = new byte[1 << 20];
       for (int i = 0; i < 16; i++) {
         assertThatThrownBy(() -> client.userEvent("big", payload, true))

@@ -3,6 +3,7 @@ package io.kserf.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.binaries.Patience;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcRequest;
@@ -42,7 +43,7 @@ class UnixTransportTest {
   }
 
   private RpcOptions options() {
-    return RpcOptions.of("unix:" + socket);
+    return RpcOptions.of("unix:" + socket).withTimeouts(Patience.DEADLINE, Patience.DEADLINE);
   }
 
   private void serve(FakeRpcServer.Handler handler) {
