@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
@@ -69,7 +68,7 @@ class ReadTokenTest {
   }
 
   private RpcClient client(String token) {
-    return RpcClient.connect(RpcOptions.of(served.rpcAddress()).withAuthKey(token));
+    return RpcClient.connect(served.options().withAuthKey(token));
   }
 
   @Test

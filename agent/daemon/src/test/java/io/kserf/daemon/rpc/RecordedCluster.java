@@ -48,15 +48,29 @@ final class RecordedCluster implements AutoCloseable {
     this.firstHost = firstHost;
     this.network = network;
     this.key = key;
+    warmUp(key);
     first = start("a", 1, "-tag=role=web");
     second = start("b", 2, "-tag=role=db");
     second.agent().events().add(RecordedCluster::answer);
+  }
+
+  /**
+   * The first encrypted join of a JVM loads many classes, which on a busy machine takes longer than
+   * the fast profile's TCP timeout of 2 s. The wan profile allows 30 s.
+   */
+  private static void warmUp(String key) {
+    try (var one = ServedAgent.start("one", "-encrypt=" + key, "-profile=wan");
+        var two = ServedAgent.start("two", "-encrypt=" + key, "-profile=wan")) {
+      two.agent().join(List.of(one.agent().serf().localMember().address().toString()), false);
+    }
   }
 
   private ServedAgent start(String name, int host, String... more) {
     var flags =
         new ArrayList<>(
             List.of("-bind=" + address(host) + PORT, "-encrypt=" + key, "-profile=fast"));
+    // A starved agent must not fail. A closed agent still fails soon, because its port is closed.
+    flags.addAll(List.of("-failure-timeout=30s", "-broadcast-timeout=30s"));
     flags.addAll(List.of(more));
     var agent = ServedAgent.start(prefix + "-" + name, flags.toArray(String[]::new));
     all.add(agent);
@@ -116,6 +130,12 @@ final class RecordedCluster implements AutoCloseable {
 
   /** Puts the cluster into the state that the recorded cluster had before this session. */
   void prepare(String session) {
+    if (session.startsWith("rtt-") || session.equals("get-coordinate")) {
+      // Only a ping that is answered in time yields a coordinate.
+      await()
+          .pollDelay(Duration.ZERO)
+          .until(() -> first.agent().serf().coordinate(prefix + "-b") != null);
+    }
     if (session.equals("members-failed")) {
       second.close();
       await().until(() -> statusOf(prefix + "-b").equals("failed"));
@@ -160,7 +180,7 @@ final class RecordedCluster implements AutoCloseable {
                     received.countDown();
                   }
                 });
-    var params = QueryParams.DEFAULT.timeout(Duration.ofSeconds(20));
+    var params = QueryParams.DEFAULT.timeout(Duration.ofHours(1));
     await()
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)

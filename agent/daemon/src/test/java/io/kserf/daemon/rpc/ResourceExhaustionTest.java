@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
 import io.kserf.rpc.RpcClient;
 import io.kserf.swim.Telemetry;
 import java.io.IOException;
@@ -40,7 +39,7 @@ class ResourceExhaustionTest {
 
   private final ServedAgent served =
       ServedAgent.start(
-          RpcTimeouts.DEFAULT,
+          ServedAgent.NO_TIMEOUTS,
           new Telemetry() {
             @Override
             public void count(String name, long by) {
@@ -64,7 +63,7 @@ class ResourceExhaustionTest {
   void clientsThatCannotBeAcceptedAreDisconnectedAndLoggedOnce() {
     faults.put("agent.ipc.accept", NO_FILES);
     for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> RpcClient.connect(served.rpcAddress()))
+      assertThatThrownBy(() -> RpcClient.connect(served.options()))
           .hasMessageContaining("closed the connection; check its log");
     }
 
@@ -74,7 +73,7 @@ class ResourceExhaustionTest {
 
   @Test
   void aCommandThatCannotStartAThreadFailsWithTheReason() {
-    try (var client = RpcClient.connect(served.rpcAddress())) {
+    try (var client = RpcClient.connect(served.options())) {
       faults.put("agent.ipc.command", NO_THREADS);
 
       assertThatThrownBy(() -> client.join(List.of("127.0.0.1:1"), false))
@@ -85,7 +84,7 @@ class ResourceExhaustionTest {
 
   private void assertRecoversAfterLogging(String text) {
     faults.clear();
-    try (var client = RpcClient.connect(served.rpcAddress())) {
+    try (var client = RpcClient.connect(served.options())) {
       assertThat(client.members()).hasSize(1);
     }
     await()

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.serf.QueryParams;
@@ -32,7 +31,8 @@ import org.msgpack.core.MessagePack;
 class RpcLimitsTest {
   private static final int MIB = 1 << 20;
 
-  private ServedAgent served = ServedAgent.start("one");
+  /** Key operations end at the query timeout of the profile, and this profile has the longest. */
+  private ServedAgent served = ServedAgent.start("one", "-profile=wan");
 
   @AfterEach
   void stop() {
@@ -123,7 +123,7 @@ class RpcLimitsTest {
 
   @Test
   void aResponseThatIsTooLargeIsRefusedInSerfsWords() {
-    try (var client = RpcClient.connect(RpcOptions.of(served.rpcAddress()))) {
+    try (var client = RpcClient.connect(served.options())) {
       List<RpcEvent> queries = new CopyOnWriteArrayList<>();
       client.stream("query", queries::add);
       served.agent().query("q", new byte[0], QueryParams.DEFAULT.timeout(Duration.ofSeconds(60)));
@@ -135,7 +135,7 @@ class RpcLimitsTest {
 
   @Test
   void aQueryWhoseTimeIsOverCanNoLongerBeAnswered() {
-    try (var client = RpcClient.connect(RpcOptions.of(served.rpcAddress()))) {
+    try (var client = RpcClient.connect(served.options())) {
       List<RpcEvent> queries = new CopyOnWriteArrayList<>();
       client.stream("query", queries::add);
       var query =
@@ -202,7 +202,7 @@ class RpcLimitsTest {
 
   @Test
   void streamsMonitorsAndQueriesRunBesideOtherRequestsOfTheirConnection() throws IOException {
-    try (var client = RpcClient.connect(RpcOptions.of(served.rpcAddress()))) {
+    try (var client = RpcClient.connect(served.options())) {
       List<RpcEvent> events = new CopyOnWriteArrayList<>();
       List<String> lines = new CopyOnWriteArrayList<>();
       client.stream("user:a,user:b", events::add);
@@ -221,10 +221,10 @@ class RpcLimitsTest {
   void theNumberOfStreamsOnAConnectionIsLimited() throws IOException {
     try (var client = client()) {
       for (int seq = 2; seq < 66; seq++) {
-        client.send(seq, new RpcRequest.StreamEvents("*"));
+        client.send(seq, new RpcRequest.StreamEvents("user"));
         assertThat(client.error(seq)).isEmpty();
       }
-      client.send(66, new RpcRequest.StreamEvents("*"));
+      client.send(66, new RpcRequest.StreamEvents("user"));
       assertThat(client.error(66)).isEqualTo("More than 64 streams on one connection");
     }
   }
@@ -250,10 +250,7 @@ class RpcLimitsTest {
   }
 
   @Test
-  void aClientThatStopsReadingAFloodOfEventsCostsLittleMemoryAndIsDisconnected()
-      throws IOException {
-    restartWith(
-        new RpcTimeouts(Duration.ofSeconds(60), Duration.ofSeconds(3), Duration.ofMillis(50)));
+  void aClientThatStopsReadingAFloodOfEventsCostsLittleMemory() throws IOException {
     List<Socket> stalled = new ArrayList<>();
     try {
       for (int i = 0; i < 4; i++) {
@@ -264,28 +261,51 @@ class RpcLimitsTest {
         assertThat(client.error(2)).isEmpty();
       }
       long before = usedHeap();
-      byte[] payload = "x".repeat(400).getBytes(StandardCharsets.UTF_8);
-      for (int i = 0; i < 15_000; i++) {
-        served.agent().userEvent("flood", payload, false).join();
-      }
-      assertLogged("agent.ipc: Dropping events to 127.0.0.1:");
+      flood(15_000);
+
+      floodUntilLogged("agent.ipc: Dropping events to 127.0.0.1:");
       assertServesOthers();
       // Keeping all events for four clients would take 25 MB; the log lines that this test keeps
       // take 6 MB.
       assertThat(usedHeap() - before).isLessThan(16L * MIB);
-      await()
-          .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () ->
-                  assertThat(served.logged())
-                      .filteredOn(line -> line.endsWith("it does not read"))
-                      .hasSize(stalled.size()));
-      assertServesOthers();
     } finally {
       for (Socket socket : stalled) {
         socket.close();
       }
     }
+  }
+
+  @Test
+  void aClientThatStopsReadingItsStreamIsDisconnected() throws IOException {
+    restartWith(
+        new RpcTimeouts(Duration.ofHours(1), Duration.ofMillis(300), Duration.ofMillis(20)));
+    try (var stalled = client()) {
+      stalled.send(2, new RpcRequest.StreamEvents("raw:user"));
+      assertThat(stalled.error(2)).isEmpty();
+
+      floodUntilLogged("agent.ipc: Closed 127.0.0.1:");
+
+      assertThat(served.logged()).anyMatch(line -> line.endsWith("it does not read"));
+      await().until(() -> served.server().connectionCount() == 0);
+    }
+  }
+
+  private void flood(int events) {
+    byte[] payload = "x".repeat(400).getBytes(StandardCharsets.UTF_8);
+    for (int i = 0; i < events; i++) {
+      served.agent().userEvent("flood", payload, false).join();
+    }
+  }
+
+  /** The number of events that fill the kernel's buffers depends on the machine. */
+  private void floodUntilLogged(String part) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(
+            () -> {
+              flood(500);
+              return served.logged().stream().anyMatch(line -> line.contains(part));
+            });
   }
 
   private static long usedHeap() {

@@ -1,13 +1,13 @@
 package io.kserf.daemon.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.Loopback;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RpcReplayTest {
   private static final HexFormat HEX = HexFormat.of();
 
-  /** If nothing arrives for so long, the connection counts as open. */
-  private static final int SILENCE_MILLIS = 300;
+  /** A sequence number that no recorded session uses. */
+  private static final int LAST_SEQ = 1000;
 
   private ServedAgent served;
 
@@ -62,6 +62,10 @@ class RpcReplayTest {
         "leave"
       })
   void theAnswersAreThoseOfHashiCorpsAgent(String name) throws IOException {
+    if (name.equals("stream-duplicate-seq")) {
+      // The agent's own join is reported a second after its start, and must not be in the stream.
+      await().until(() -> served.logged().toString().contains("Received event: member-join"));
+    }
     replay(RecordedSession.named("rpc.json", name), "", "");
   }
 
@@ -105,21 +109,18 @@ class RpcReplayTest {
           assertThat(HEX.formatHex(answer)).as(session.name()).isEqualTo(expected);
         }
       }
-      if (!session.closed()) {
-        socket.setSoTimeout(SILENCE_MILLIS);
+      if (session.closed()) {
+        assertThat(socket.getInputStream().read()).as("%s: closed", session.name()).isEqualTo(-1);
+      } else {
+        assertOpenWithoutMoreData(socket);
       }
-      assertThat(isClosed(socket)).as("%s: closed", session.name()).isEqualTo(session.closed());
     }
   }
 
-  /** No more data may follow. The connection counts as open if reading times out. */
-  private static boolean isClosed(Socket socket) throws IOException {
-    InputStream in = socket.getInputStream();
-    try {
-      assertThat(in.read()).isEqualTo(-1);
-      return true;
-    } catch (SocketTimeoutException e) {
-      return false;
-    }
+  /** The agent answers a handshake in any state, and no other data may precede that answer. */
+  private static void assertOpenWithoutMoreData(Socket socket) throws IOException {
+    RawClient client = RawClient.of(socket);
+    client.send(LAST_SEQ, new RpcRequest.Handshake(1));
+    assertThat(client.error(LAST_SEQ)).isIn("", "Handshake already performed");
   }
 }

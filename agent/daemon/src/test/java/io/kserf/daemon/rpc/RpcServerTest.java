@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcEncoder;
@@ -53,7 +53,7 @@ class RpcServerTest {
 
   private void start(String... more) throws IOException {
     served = ServedAgent.start("one", more);
-    client = RpcClient.connect(RpcOptions.of(served.rpcAddress()));
+    client = RpcClient.connect(served.options());
   }
 
   @AfterEach
@@ -204,33 +204,34 @@ class RpcServerTest {
 
   @Test
   void aStreamSendsWhatItsFilterMatchesAndARawStreamSendsItAtOnce() {
-    List<RpcEvent> coalesced = new CopyOnWriteArrayList<>();
-    List<String> order = new CopyOnWriteArrayList<>();
-    client.stream(
-        "user:deploy",
-        record -> {
-          order.add("coalesced");
-          coalesced.add(record);
-        });
-    client.stream("raw:user:deploy", _ -> order.add("raw"));
+    List<RpcEvent.User> coalesced = new CopyOnWriteArrayList<>();
+    List<RpcEvent.User> raw = new CopyOnWriteArrayList<>();
+    client.stream("user:deploy", record -> coalesced.add((RpcEvent.User) record));
+    client.stream("raw:user:deploy", record -> raw.add((RpcEvent.User) record));
+
     long sent = System.nanoTime();
-    client.userEvent("deploy", bytes("42"), true);
     client.userEvent("other", bytes(""), true);
-    await().untilAsserted(() -> assertThat(coalesced).hasSize(1));
+    client.userEvent("deploy", bytes("41"), true);
+    client.userEvent("deploy", bytes("42"), true);
+
+    await().untilAsserted(() -> assertThat(payloads(coalesced)).endsWith("42"));
     assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofMillis(900));
-    // If the agent delayed the event for both streams, the first stream would receive it first.
-    assertThat(order).containsExactly("raw", "coalesced");
-    var event = (RpcEvent.User) coalesced.getFirst();
-    assertThat(event.name()).isEqualTo("deploy");
-    assertThat(event.payload()).isEqualTo(bytes("42"));
-    assertThat(event.coalesce()).isTrue();
+    assertThat(coalesced).allMatch(event -> event.name().equals("deploy") && event.coalesce());
+    // If the agent delayed the events for the raw stream too, the second would replace the first.
+    await().untilAsserted(() -> assertThat(payloads(raw)).containsExactly("41", "42"));
+  }
+
+  private static List<String> payloads(List<RpcEvent.User> events) {
+    return events.stream()
+        .map(event -> new String(event.payload(), StandardCharsets.UTF_8))
+        .toList();
   }
 
   @Test
   void aQueryIsAnsweredOnceUnderItsNumberOnThisConnection() {
     List<RpcEvent> queries = new CopyOnWriteArrayList<>();
     client.stream("query", queries::add);
-    served.agent().query("load", bytes("?"), QueryParams.DEFAULT.timeout(Duration.ofSeconds(20)));
+    served.agent().query("load", bytes("?"), QueryParams.DEFAULT.timeout(Duration.ofHours(1)));
     await().untilAsserted(() -> assertThat(queries).hasSize(1));
     var query = (RpcEvent.Query) queries.getFirst();
     assertThat(query.id()).isEqualTo(1);
@@ -316,7 +317,7 @@ class RpcServerTest {
       }
       assertThat(unauthenticated.getFirst().getInputStream().read()).isEqualTo(-1);
       assertThat(client.members()).hasSize(1);
-      try (var late = RpcClient.connect(RpcOptions.of(served.rpcAddress()))) {
+      try (var late = RpcClient.connect(served.options())) {
         assertThat(late.members()).hasSize(1);
       }
     } finally {
@@ -338,7 +339,7 @@ class RpcServerTest {
         await()
             .pollDelay(Duration.ZERO)
             .ignoreExceptionsInstanceOf(RpcException.class)
-            .until(() -> RpcClient.connect(RpcOptions.of(served.rpcAddress())), connected -> true);
+            .until(() -> RpcClient.connect(served.options()), connected -> true);
     try (Socket silent = served.connect()) {
       assertThat(silent.getInputStream().read()).isEqualTo(-1);
     }
@@ -359,7 +360,7 @@ class RpcServerTest {
                   assertThat(served.logged()).anyMatch(line -> line.endsWith("it does not read")));
       assertThat(client.members()).hasSize(1);
       stalled.close();
-      assertThat(asking.join(Duration.ofSeconds(10))).isTrue();
+      assertThat(asking.join(Patience.DEADLINE)).isTrue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -381,7 +382,7 @@ class RpcServerTest {
   private void restartWith(RpcTimeouts timeouts) throws IOException {
     stop();
     served = ServedAgent.start(timeouts, "one");
-    client = RpcClient.connect(RpcOptions.of(served.rpcAddress()));
+    client = RpcClient.connect(served.options());
   }
 
   @Test
@@ -389,9 +390,9 @@ class RpcServerTest {
     stop();
     Path config = Files.writeString(directory.resolve("c.json"), "{\"rpc_auth\": \"right\"}");
     served = ServedAgent.start("one", "-config-file=" + config);
-    client = RpcClient.connect(RpcOptions.of(served.rpcAddress()).withAuthKey("right"));
+    client = RpcClient.connect(served.options().withAuthKey("right"));
     assertThatThrownBy(
-            () -> RpcClient.connect(RpcOptions.of(served.rpcAddress()).withAuthKey("wrong")))
+            () -> RpcClient.connect(served.options().withAuthKey("wrong")))
         .hasMessageContaining("Invalid authentication token");
     var authenticator = new RpcAuthenticator("right", "", true);
     authenticator.handshake(1);

@@ -1,16 +1,19 @@
 package io.kserf.daemon.rpc;
 
+import io.kserf.binaries.Patience;
 import io.kserf.daemon.Loopback;
 import io.kserf.daemon.agent.Agent;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.log.LogLine;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
+import io.kserf.rpc.RpcOptions;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +26,13 @@ public record ServedAgent(
     implements AutoCloseable {
   public static final String IP = Loopback.address(31);
 
+  /** Longer than a test waits for anything, so that no timeout of the server ends a connection. */
+  static final RpcTimeouts NO_TIMEOUTS =
+      new RpcTimeouts(Duration.ofHours(1), Duration.ofHours(1), Duration.ofSeconds(5));
+
   /** Starts the agent on free ports, unless the flags specify ports. */
   public static ServedAgent start(String name, String... flags) {
-    return start(RpcTimeouts.DEFAULT, name, flags);
+    return start(NO_TIMEOUTS, name, flags);
   }
 
   static ServedAgent start(RpcTimeouts timeouts, String name, String... flags) {
@@ -51,12 +58,17 @@ public record ServedAgent(
 
   Socket connect() throws IOException {
     var socket = new Socket(server.address().getAddress(), server.address().getPort());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout((int) Patience.DEADLINE.toMillis());
     return socket;
   }
 
   public String rpcAddress() {
     return server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
+  }
+
+  /** Returns options for a client of this agent, with timeouts that only guard against hanging. */
+  public RpcOptions options() {
+    return RpcOptions.of(rpcAddress()).withTimeouts(Patience.DEADLINE, Patience.DEADLINE);
   }
 
   @Override

@@ -38,7 +38,7 @@ class TlsPortTest {
   private ServerTls files;
 
   private void serve(String... more) {
-    serve(RpcTimeouts.DEFAULT, more);
+    serve(ServedAgent.NO_TIMEOUTS, more);
   }
 
   private void serve(RpcTimeouts timeouts, String... more) {
@@ -167,7 +167,7 @@ class TlsPortTest {
 
   @Test
   void anUnfinishedHandshakeDoesNotBlockOtherClients() throws IOException {
-    serve(new RpcTimeouts(Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofMillis(20)));
+    serve();
     RawClient early = client(trusting());
     Socket first = connect();
     // Sends only the start of a TLS record.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.tls.ClientTls;
@@ -74,6 +75,7 @@ class WrongPortTest {
 
   private void connect(String protocol, String address) throws IOException {
     var trust = ClientTls.trusting(authority.certificateIn(directory));
+    var options = RpcOptions.of(address).withTimeouts(Patience.DEADLINE, Patience.DEADLINE);
     switch (protocol) {
       case "HTTP" ->
           URI.create("http://" + address + "/metrics")
@@ -81,8 +83,8 @@ class WrongPortTest {
               .openConnection(Proxy.NO_PROXY)
               .getInputStream()
               .close();
-      case "RPC" -> RpcClient.connect(address).close();
-      case "TLS" -> RpcClient.connect(RpcOptions.of(address).withTls(trust)).close();
+      case "RPC" -> RpcClient.connect(options).close();
+      case "TLS" -> RpcClient.connect(options.withTls(trust)).close();
       default -> {
         try (var other = ServedAgent.start("two")) {
           other.agent().join(List.of(address), false);
