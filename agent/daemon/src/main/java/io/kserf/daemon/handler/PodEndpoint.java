@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,13 +106,16 @@ final class PodEndpoint implements AutoCloseable {
    * @throws IllegalArgumentException if the URL has no IP address or no port
    */
   PodEndpoint(
-      HandlerSync.Endpoint settings, Webhooks webhooks, BiConsumer<String, Failure> onFailure) {
+      HandlerSync.Endpoint settings,
+      Webhooks webhooks,
+      LongSupplier epochClock,
+      BiConsumer<String, Failure> onFailure) {
     this.settings = settings;
     this.webhooks = webhooks;
     this.onFailure = onFailure;
     uri = URI.create(settings.url());
     var ip = InetAddress.ofLiteral(String.valueOf(uri.getHost()));
-    address = new PodAddress(new InetSocketAddress(ip, uri.getPort()), System::nanoTime);
+    address = new PodAddress(new InetSocketAddress(ip, uri.getPort()), epochClock);
   }
 
   /** Applies the operator's settings, whose URL must be that of this endpoint. */

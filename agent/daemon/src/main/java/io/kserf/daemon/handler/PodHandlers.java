@@ -23,6 +23,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Delivers events to the pods on this node that SerfHandlers select. The operator sets these
@@ -43,6 +44,7 @@ public final class PodHandlers implements AutoCloseable {
   private final EventHandlers scripts;
   private final Log log;
   private final Telemetry telemetry;
+  private final LongSupplier epochClock;
   private final Webhooks webhooks = new Webhooks(_ -> {});
   private volatile Map<String, PodEndpoint> endpoints = Map.of();
 
@@ -51,10 +53,19 @@ public final class PodHandlers implements AutoCloseable {
    * @param scripts the agent's own handlers, whose outcomes the operator also reads
    */
   public PodHandlers(String self, EventHandlers scripts, Log log, Telemetry telemetry) {
+    this(self, scripts, log, telemetry, System::nanoTime);
+  }
+
+  /**
+   * @param epochClock measures the pauses that end an epoch of a {@link PodAddress}, in nanoseconds
+   */
+  PodHandlers(
+      String self, EventHandlers scripts, Log log, Telemetry telemetry, LongSupplier epochClock) {
     this.self = self;
     this.scripts = scripts;
     this.log = log;
     this.telemetry = telemetry;
+    this.epochClock = epochClock;
   }
 
   public int size() {
@@ -85,7 +96,8 @@ public final class PodHandlers implements AutoCloseable {
       PodEndpoint known = endpoints.get(settings.id());
       boolean isKnown = known != null && known.settings().url().equals(settings.url());
       next.put(
-          settings.id(), isKnown ? known : new PodEndpoint(settings, webhooks, this::onFailure));
+          settings.id(),
+          isKnown ? known : new PodEndpoint(settings, webhooks, epochClock, this::onFailure));
     }
     endpoints.forEach(
         (id, known) -> {

@@ -104,7 +104,9 @@ class EventHandlersTest {
   @Test
   void aProcessLeftBehindDoesNotHoldUpTheNextEvent() {
     var handlers =
-        handlerFixture.scripts("user:a=sleep 30 & echo started", "user:b=echo b > " + output);
+        handlerFixture.scripts(
+            "user:a=" + waitWhileThereIs(directory) + " & echo started",
+            "user:b=echo b > " + output);
     handlers.onEvent(HandlerFixture.user("a", ""));
     handlers.onEvent(HandlerFixture.user("b", ""));
     await().untilAsserted(() -> assertThat(output()).isEqualTo("b\n"));
@@ -229,9 +231,7 @@ class EventHandlersTest {
                 HandlerFixture.handler("*", hanging, Duration.ofSeconds(2)),
                 HandlerFixture.handler("*", next, Duration.ZERO)));
     handlers.onEvent(HandlerFixture.user("x", ""));
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(output()).isEqualTo("next\n"));
+    await().untilAsserted(() -> assertThat(output()).isEqualTo("next\n"));
     assertThat(handlerFixture.logged)
         .containsSubsequence(
             "WARN agent: Script 'sleep 300' slow, execution exceeding 1s",

@@ -36,13 +36,13 @@ class PodAddressTest {
 
   @Test
   void aClosedPortCannotBeConfirmed() {
-    pod.close();
-    address.check();
+    // The pod's port would not do: a process that another test is starting may hold it open.
+    var closed = new PodAddress(new InetSocketAddress("127.0.0.1", 1), now::get);
+    closed.check();
+    closed.confirm(closed.epoch());
 
-    address.confirm(address.epoch());
-
-    assertThat(address.isConfirmed()).isFalse();
-    assertThat(address.error()).contains("refused");
+    assertThat(closed.isConfirmed()).isFalse();
+    assertThat(closed.error()).contains("refused");
   }
 
   @Test

@@ -297,12 +297,14 @@ class PodHandlersTest {
     assertThat(result.error()).contains("no script for this event");
   }
 
+  /** The epoch clock is stopped, so that a starved port check does not end a confirmed epoch. */
   private PodHandlers handlers(String... scripts) {
     return new PodHandlers(
         "self",
         fixture.scripts(scripts),
         (_, message) -> fixture.logged.add(message.get()),
-        Telemetry.none());
+        Telemetry.none(),
+        () -> 0);
   }
 
   /** Starts a pod, and waits until the agent delivers to it. */

@@ -103,7 +103,6 @@ class WebhooksTest {
 
   private void awaitFailure(String end) {
     await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () ->
                 assertThat(handlerFixture.logged)
