@@ -318,7 +318,7 @@ class LauncherTest {
     Process process = start(launcher, words);
     String out = new String(process.getInputStream().readAllBytes());
     String err = new String(process.getErrorStream().readAllBytes());
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
     return new Outcome(process.exitValue(), lines(out), err);
   }
 

@@ -31,7 +31,8 @@ final class PeerCheck {
   private static final Message PING = new Message.Ping(1, "", null, 0, "");
 
   private static final Duration UDP_TIMEOUT = Duration.ofMillis(700);
-  private static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
+  static final Duration SEARCH_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration MAX_SEARCH_MARGIN = Duration.ofMillis(500);
   private static final int ATTEMPTS = 3;
   private static final int IPV4_HEADERS_BYTES = 28;
   private static final int IPV6_HEADERS_BYTES = 48;
@@ -40,6 +41,7 @@ final class PeerCheck {
   private final GossipCredentials credentials;
   private final int packetBytes;
   private final Duration tcpTimeout;
+  private final Duration searchTimeout;
   private final StreamRequest tcp;
   private final RandomGenerator random;
   private final UdpPing udp;
@@ -50,13 +52,14 @@ final class PeerCheck {
       GossipCredentials credentials,
       int packetBytes,
       RandomGenerator random) {
-    this(peer, credentials, packetBytes, random, TCP_TIMEOUT, UDP_TIMEOUT);
+    this(peer, credentials, packetBytes, random, TCP_TIMEOUT, UDP_TIMEOUT, SEARCH_TIMEOUT);
   }
 
   /**
    * @param packetBytes the size of the largest packet that the agent sends
    * @param tcpTimeout how long to wait for the connection, and then again for the response
    * @param udpTimeout how long to wait for the ack of each small ping
+   * @param searchTimeout how long to wait at least for each ack in the search for the largest size
    */
   PeerCheck(
       InetSocketAddress peer,
@@ -64,11 +67,13 @@ final class PeerCheck {
       int packetBytes,
       RandomGenerator random,
       Duration tcpTimeout,
-      Duration udpTimeout) {
+      Duration udpTimeout,
+      Duration searchTimeout) {
     this.peer = peer;
     this.credentials = credentials;
     this.packetBytes = packetBytes;
     this.tcpTimeout = tcpTimeout;
+    this.searchTimeout = searchTimeout;
     this.tcp = new StreamRequest(credentials, tcpTimeout, random);
     this.random = random;
     this.udp = new UdpPing(credentials, udpTimeout, random);
@@ -191,9 +196,9 @@ final class PeerCheck {
   /**
    * Returns the shortest safe timeout, because the search waits for many packets that never arrive.
    */
-  private static Duration timeout(Duration roundTrip) {
-    Duration timeout = MIN_TIMEOUT.plus(roundTrip.multipliedBy(4));
-    return timeout.compareTo(UDP_TIMEOUT) < 0 ? timeout : UDP_TIMEOUT;
+  private Duration timeout(Duration roundTrip) {
+    Duration margin = roundTrip.multipliedBy(4);
+    return searchTimeout.plus(margin.compareTo(MAX_SEARCH_MARGIN) < 0 ? margin : MAX_SEARCH_MARGIN);
   }
 
   /** When TCP packets are dropped, UDP distinguishes a firewall from a host that is down. */

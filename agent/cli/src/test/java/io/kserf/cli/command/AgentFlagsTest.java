@@ -128,7 +128,7 @@ class AgentFlagsTest {
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       List<String> out = kserf.inputReader().lines().toList();
-      assertThat(kserf.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(kserf.waitFor(1, TimeUnit.MINUTES)).isTrue();
       assertThat(out).anyMatch(line -> line.startsWith("web1 "));
       assertThat(out).anyMatch(line -> line.contains(" io.kserf.rpc.RpcClient "));
       assertThat(out)

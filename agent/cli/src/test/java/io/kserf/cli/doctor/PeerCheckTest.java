@@ -70,7 +70,8 @@ class PeerCheckTest {
       GossipCredentials credentials,
       Duration tcpTimeout,
       Duration udpTimeout) {
-    return new PeerCheck(peer, credentials, 1_400, new SplittableRandom(1), tcpTimeout, udpTimeout)
+    var random = new SplittableRandom(1);
+    return new PeerCheck(peer, credentials, 1_400, random, tcpTimeout, udpTimeout, udpTimeout)
         .run();
   }
 
@@ -154,7 +155,7 @@ class PeerCheckTest {
   @Test
   void lostLargePacketsPointToTheMtu() throws Exception {
     try (var proxy = new LossyProxy(address(), 1_252)) {
-      List<Finding> findings = findings(proxy.address(), cluster());
+      List<Finding> findings = findingsBehind(proxy, 1_400, PeerCheck.SEARCH_TIMEOUT);
 
       assertThat(verdicts(findings)).containsExactly("ok tcp", "warn key", "ok udp", "FAIL mtu");
       assertThat(findings.getLast().found()).contains(": the path MTU is about 1,2");
@@ -167,12 +168,16 @@ class PeerCheckTest {
   @Test
   void aConfiguredPacketSizeThatFitsThePathPasses() throws Exception {
     try (var proxy = new LossyProxy(address(), 1_252)) {
-      var check =
-          new PeerCheck(
-              proxy.address(), cluster(), 1_232, new SplittableRandom(1), PATIENCE, PATIENCE);
-
-      assertThat(verdicts(check.run())).endsWith("ok mtu");
+      assertThat(verdicts(findingsBehind(proxy, 1_232, PATIENCE))).endsWith("ok mtu");
     }
+  }
+
+  private static List<Finding> findingsBehind(
+      LossyProxy proxy, int packetBytes, Duration searchTimeout) {
+    var random = new SplittableRandom(1);
+    return new PeerCheck(
+            proxy.address(), cluster(), packetBytes, random, PATIENCE, PATIENCE, searchTimeout)
+        .run();
   }
 
   @Test

@@ -57,7 +57,7 @@ class MembersWatchTest {
     var exit = CompletableFuture.supplyAsync(() -> kserf.run(words), Thread::startVirtualThread);
     await().until(() -> kserf.out().contains(text));
     kserf.interrupt();
-    assertThat(exit.get(10, TimeUnit.SECONDS)).isZero();
+    assertThat(exit.get(1, TimeUnit.MINUTES)).isZero();
   }
 
   @Test

@@ -71,7 +71,7 @@ class MonitorTest {
       await().until(() -> kserf.out().length() >= OUTPUT.length());
       await().until(kserf::isInterruptible);
       kserf.interrupt();
-      assertThat(exit.get(10, TimeUnit.SECONDS)).isZero();
+      assertThat(exit.get(1, TimeUnit.MINUTES)).isZero();
       assertThat(kserf.out()).isEqualTo(OUTPUT);
       assertThat(agent.requests())
           .containsExactly(

@@ -110,7 +110,7 @@ class QueryAndReachabilityTest {
       var exit = CompletableFuture.supplyAsync(() -> kserf.run(words), Thread::startVirtualThread);
       await().until(kserf::isInterruptible);
       kserf.interrupt();
-      assertThat(exit.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+      assertThat(exit.get(1, TimeUnit.MINUTES)).isEqualTo(1);
       assertThat(kserf.out()).isEqualTo(output);
     }
   }

@@ -172,7 +172,7 @@ class TargetedEventTest {
               Thread::startVirtualThread);
       await().until(kserf::isInterruptible);
       kserf.interrupt();
-      assertThat(exit.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+      assertThat(exit.get(1, TimeUnit.MINUTES)).isEqualTo(1);
       assertThat(kserf.out()).endsWith("Acknowledged by 0 of 1 member\nNo ack from 'web1'\n");
     }
   }

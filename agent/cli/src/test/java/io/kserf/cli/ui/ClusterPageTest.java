@@ -14,7 +14,6 @@ import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.members.SpectateFlags;
 import io.kserf.daemon.rpc.ServedAgent;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -52,7 +51,7 @@ class ClusterPageTest {
   void start() throws IOException {
     agent = startAgent();
     var feed = new ClusterFeed();
-    var options = RpcOptions.of(agent.rpcAddress());
+    var options = agent.options();
     follower = AgentFollower.start(() -> RemoteAgent.connect(options), feed, Instant.EPOCH);
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     server = UiServer.start(address, feed, follower::compareViews);
@@ -113,7 +112,7 @@ class ClusterPageTest {
     "deploy, 08011002, '(binary data, 4 bytes)'"
   })
   void binaryPayloadsAreDecodedOrDescribed(String name, String payload, String shown) {
-    try (var client = RpcClient.connect(agent.rpcAddress())) {
+    try (var client = RpcClient.connect(agent.options())) {
       client.userEvent(name, HexFormat.of().parseHex(payload), false);
     }
 
