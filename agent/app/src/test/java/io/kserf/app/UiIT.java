@@ -88,6 +88,8 @@ class UiIT {
         name,
         ip,
         "-profile=fast",
+        // A starved agent must not fail. A killed agent still fails soon, as its port is closed.
+        "-failure-timeout=20s",
         "-tag=" + tag,
         "-retry-join=" + A,
         "-retry-interval=1s");

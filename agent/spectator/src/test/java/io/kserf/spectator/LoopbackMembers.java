@@ -2,6 +2,7 @@ package io.kserf.spectator;
 
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.node.Serf;
 import io.kserf.node.SerfConfig;
 import io.kserf.swim.Log;
@@ -26,7 +27,14 @@ final class LoopbackMembers implements AfterEachCallback {
 
   /** Retries while the port of a member that was just closed is still in use. */
   Serf start(String name, UnaryOperator<SerfConfig> changes) {
-    SerfConfig config = changes.apply(SerfConfig.local().name(name).log(Log.silent()));
+    // The local profile closes a stream after one second, which a busy machine may exceed.
+    SerfConfig defaults =
+        SerfConfig.lan()
+            .name(name)
+            .broadcastTimeout(Patience.DEADLINE)
+            .leavePropagateDelay(Duration.ofMillis(200))
+            .log(Log.silent());
+    SerfConfig config = changes.apply(defaults);
     Serf member =
         await()
             .pollDelay(Duration.ZERO)

@@ -57,7 +57,7 @@ class ServiceDirectoryTest {
 
       try (var seed = Serf.create(RunTiming.member().name("seed").bind("127.84.2.1:7946"));
           var servers = new WebServers("127.84.3")) {
-        seed.join(List.of(servers.seed()));
+        seed.addSeeds(List.of(servers.seed()));
 
         await().atMost(SOON).until(() -> directory.find(WEB).size() == 2);
       }

@@ -44,6 +44,7 @@ final class ExampleCluster implements AfterEachCallback {
     return SerfConfig.local()
         .name(name)
         .bind("%s.%d:0".formatted(network, addresses))
+        .broadcastTimeout(SOON)
         .log(
             (level, message) ->
                 log.add("%s %s: %s %s".formatted(LocalTime.now(), name, level, message.get())));

@@ -4,6 +4,7 @@ import static io.kserf.examples.ExampleCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.node.Serf;
+import io.kserf.swim.SwimConfig.Profile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -43,7 +44,8 @@ class ProgramsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("programs")
   void joinsAndEndsWhenItIsInterrupted(String name, Program main) throws Exception {
-    Serf seed = cluster.start("seed");
+    // The programs try to join only once, and the local profile gives a join only one second.
+    Serf seed = cluster.start("seed", config -> config.profile(Profile.LAN));
     String argument = directory.resolve("file").toString();
     String[] args = {name, "127.83.7.100:0", cluster.seed(), argument};
     Thread running =

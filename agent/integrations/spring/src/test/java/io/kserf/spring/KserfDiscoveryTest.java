@@ -30,7 +30,7 @@ class KserfDiscoveryTest {
 
   private static Serf member(String address) {
     return Serf.create(
-        SerfConfig.local()
+        SerfConfig.lan()
             .name("web1")
             .bind(address)
             .tags(Map.of("service", "web", "port", "8080", "zone", "a")));

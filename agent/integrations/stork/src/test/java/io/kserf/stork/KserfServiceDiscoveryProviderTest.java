@@ -25,7 +25,7 @@ class KserfServiceDiscoveryProviderTest {
   void start() {
     member =
         Serf.create(
-            SerfConfig.local()
+            SerfConfig.lan()
                 .name("web1")
                 .bind("127.84.6.1:0")
                 .label("east")

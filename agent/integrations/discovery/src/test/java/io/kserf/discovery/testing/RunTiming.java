@@ -14,7 +14,13 @@ public final class RunTiming {
 
   /** The config of each member. */
   public static SerfConfig member() {
-    return USUAL ? SerfConfig.lan() : SerfConfig.fast();
+    if (USUAL) {
+      return SerfConfig.lan();
+    }
+    // A starved server must not fail. A killed server still fails soon, because its port is closed.
+    return SerfConfig.fast()
+        .failureTimeout(Duration.ofSeconds(15))
+        .broadcastTimeout(Duration.ofMinutes(1));
   }
 
   /** The timeout for calls. It is long in tests, so that they do not fail on a busy machine. */
