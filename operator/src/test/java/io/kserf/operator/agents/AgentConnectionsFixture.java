@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Connections to fake agents that a test starts. */
 abstract class AgentConnectionsFixture {
+  /** Only for tests that expect a request to time out, and that wait for retries of the others. */
   static final AgentTimeouts QUICK =
       new AgentTimeouts(
           Duration.ofMillis(300),
@@ -31,22 +32,26 @@ abstract class AgentConnectionsFixture {
           Duration.ofMillis(100));
 
   /**
-   * With these timeouts, agents do not count as unreachable on a busy machine, and are polled again
-   * only after an event in their streams.
+   * These timeouts exceed the deadline of a test. So agents do not count as unreachable on a busy
+   * machine, and are polled again only after an event in their streams.
    */
   static final AgentTimeouts PATIENT =
       new AgentTimeouts(
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
+          Duration.ofMinutes(10),
+          Duration.ofMinutes(10),
+          Duration.ofMinutes(10),
+          Duration.ofMinutes(10),
           Duration.ofMinutes(10),
           QUICK.debounce(),
           QUICK.backoffMin(),
           QUICK.backoffMax());
 
   final AtomicInteger changes = new AtomicInteger();
-  AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet, (_, _) -> {});
+  AgentConnections cluster =
+      new AgentConnections(
+          patientWithPauses(QUICK.refresh(), QUICK.backoffMin(), QUICK.backoffMax()),
+          changes::incrementAndGet,
+          (_, _) -> {});
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach
@@ -78,19 +83,25 @@ abstract class AgentConnectionsFixture {
     clusterOf(agents);
   }
 
+  void quickClusterOf(FakeAgent... agents) {
+    useTimeouts(QUICK);
+    clusterOf(agents);
+  }
+
   /** Replaces the connections by new ones, without any agent yet. */
   void useTimeouts(AgentTimeouts timeouts) {
     cluster.close();
     cluster = new AgentConnections(timeouts, changes::incrementAndGet, (_, _) -> {});
   }
 
-  /** As {@link #QUICK}, with these pauses. */
-  static AgentTimeouts quickWithPauses(Duration refresh, Duration backoffMin, Duration backoffMax) {
+  /** As {@link #PATIENT}, with these pauses. */
+  static AgentTimeouts patientWithPauses(
+      Duration refresh, Duration backoffMin, Duration backoffMax) {
     return new AgentTimeouts(
-        QUICK.connect(),
-        QUICK.call(),
-        QUICK.verifyAlive(),
-        QUICK.slowCall(),
+        PATIENT.connect(),
+        PATIENT.call(),
+        PATIENT.verifyAlive(),
+        PATIENT.slowCall(),
         refresh,
         QUICK.debounce(),
         backoffMin,
@@ -125,6 +136,6 @@ abstract class AgentConnectionsFixture {
   }
 
   static void awaitThat(Callable<Boolean> condition) {
-    await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(10)).until(condition);
+    await().pollInterval(Duration.ofMillis(10)).until(condition);
   }
 }

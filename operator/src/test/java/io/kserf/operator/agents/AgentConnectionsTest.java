@@ -27,10 +27,10 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   /** Other requests and the next connection add no problems of their own. */
   private static final AgentTimeouts ONLY_VERIFYING_TIMES_OUT =
       new AgentTimeouts(
-          Duration.ofMinutes(10),
-          Duration.ofMinutes(10),
+          PATIENT.connect(),
+          PATIENT.call(),
           QUICK.verifyAlive(),
-          QUICK.slowCall(),
+          PATIENT.slowCall(),
           QUICK.refresh(),
           QUICK.debounce(),
           QUICK.backoffMin(),
@@ -81,7 +81,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   void anAgentThatHangsAffectsOnlyItsOwnStatus() {
     var a = start("a");
     var b = start("b");
-    clusterOf(a, b);
+    quickClusterOf(a, b);
     awaitThat(() -> view().voters().size() == 2);
 
     b.hangs();
@@ -98,7 +98,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   void anAgentThatAcceptsConnectionsAndNeverAnswersIsRetriedForever() {
     var a = start("a");
     a.hangs();
-    clusterOf(a);
+    quickClusterOf(a);
 
     awaitProblem("a", "did not answer");
     var connections = a.connections();
@@ -115,7 +115,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     var slow = start("slow");
     var b = start("b");
     slow.answersAfter(QUICK.call().dividedBy(10));
-    clusterOf(slow, b);
+    quickClusterOf(slow, b);
 
     awaitThat(() -> view().voters().size() == 2);
 
@@ -169,13 +169,12 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     var a = start("a");
     a.cutsAnswers(true);
     var spaced = Duration.ofMinutes(5);
-    useTimeouts(quickWithPauses(QUICK.refresh(), spaced, spaced));
+    useTimeouts(patientWithPauses(QUICK.refresh(), spaced, spaced));
     clusterOf(a);
 
     awaitThat(() -> report("a").problem() != null);
     await()
         .during(Duration.ofMillis(500))
-        .atMost(Duration.ofSeconds(30))
         // The request for the agent's view, which arrived while it was connecting, cuts one pause
         // short.
         .until(() -> a.connections() <= 2);
@@ -227,7 +226,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   @Test
   void anObserverThatStopsAnsweringIsReplaced() {
     var all = IntStream.range(0, 6).mapToObj(i -> start("a" + i)).toArray(FakeAgent[]::new);
-    clusterOf(all);
+    quickClusterOf(all);
     var silent = awaitVoters(5).getFirst();
 
     Arrays.stream(all)
@@ -249,10 +248,10 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
         () -> all.stream().mapToInt(FakeAgent::connected).sum() == AgentConnections.MAX_OBSERVERS);
 
     // An observer that is gone is replaced by an agent that was only polled.
-    var silent = awaitVoters(AgentConnections.MAX_OBSERVERS).getFirst();
-    all.stream().filter(a -> a.agent().name().equals(silent)).forEach(FakeAgent::hangs);
+    var gone = awaitVoters(AgentConnections.MAX_OBSERVERS).getFirst();
+    all.stream().filter(a -> a.agent().name().equals(gone)).forEach(FakeAgent::close);
 
-    awaitThat(() -> view().voters().size() == 5 && !view().voters().contains(silent));
+    awaitThat(() -> view().voters().size() == 5 && !view().voters().contains(gone));
   }
 
   @Test

@@ -20,8 +20,16 @@ import org.junit.jupiter.api.Test;
 
 /** How an agent is chosen for an event, and what the operator learns of it. */
 class AgentSessionTest extends AgentConnectionsFixture {
-  private static final AgentTimeouts SELDOM_POLLED =
-      quickWithPauses(Duration.ofMinutes(10), QUICK.backoffMin(), QUICK.backoffMax());
+  private static final AgentTimeouts ONLY_CONNECTING_TIMES_OUT =
+      new AgentTimeouts(
+          QUICK.connect(),
+          PATIENT.call(),
+          PATIENT.verifyAlive(),
+          PATIENT.slowCall(),
+          PATIENT.refresh(),
+          PATIENT.debounce(),
+          PATIENT.backoffMin(),
+          PATIENT.backoffMax());
 
   @Test
   void anEventIsSentOnceAndItsLamportTimeIsReturned() {
@@ -72,7 +80,7 @@ class AgentSessionTest extends AgentConnectionsFixture {
   @Test
   void howeverManyAgentsHangAMessageWaitsForOneDeadline() {
     var all = startMany(30);
-    useTimeouts(SELDOM_POLLED);
+    useTimeouts(ONLY_CONNECTING_TIMES_OUT);
     clusterOf(all.toArray(FakeAgent[]::new));
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
     all.forEach(FakeAgent::hangs);

@@ -1,5 +1,6 @@
 package io.kserf.operator.agents;
 
+import static io.kserf.operator.agents.AgentConnectionsFixture.awaitThat;
 import static io.kserf.operator.agents.FakeAgent.alive;
 import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -117,7 +117,6 @@ class KeyringClientTest {
 
     await()
         .during(Duration.ofSeconds(2))
-        .atMost(Duration.ofMinutes(1))
         .until(
             () ->
                 a.requests(RpcRequest.ListKeys.class).isEmpty()
@@ -158,9 +157,5 @@ class KeyringClientTest {
         Arrays.stream(agents).map(FakeAgent::agent).toList(),
         Map.of(),
         FakeAgent.credentials("token"));
-  }
-
-  private static void awaitThat(Callable<Boolean> condition) {
-    await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(10)).until(condition);
   }
 }

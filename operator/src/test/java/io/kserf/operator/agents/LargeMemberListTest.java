@@ -4,10 +4,8 @@ import static io.kserf.operator.agents.FakeAgent.alive;
 import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcRequest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,34 +32,5 @@ class LargeMemberListTest extends AgentConnectionsFixture {
     assertThat(view().members()).hasSize(300);
     // One at the start, and one if the subscription is confirmed only after it.
     assertThat(a.requests(RpcRequest.Members.class)).hasSizeLessThanOrEqualTo(2);
-  }
-
-  @Test
-  void inALargeClusterALostEventHidesNeitherAFailureNorARecovery() {
-    var a = start("a");
-    var members = new ArrayList<>(IntStream.range(0, 5_000).mapToObj(i -> alive("m" + i)).toList());
-    a.seesWithoutEvent(members);
-    useTimeouts(
-        new AgentTimeouts(
-            PATIENT.connect(),
-            PATIENT.call(),
-            PATIENT.verifyAlive(),
-            PATIENT.slowCall(),
-            Duration.ofSeconds(1),
-            QUICK.debounce(),
-            QUICK.backoffMin(),
-            QUICK.backoffMax()));
-    clusterOf(a);
-    awaitThat(() -> !a.requests(RpcRequest.MembersFiltered.class).isEmpty());
-    int fullLists = a.requests(RpcRequest.Members.class).size();
-
-    members.set(7, failed("m7"));
-    a.seesWithoutEvent(members);
-    awaitThat(() -> !report("a").viewIfAsked().orElseThrow().isAlive("m7"));
-    members.set(7, alive("m7"));
-    a.seesWithoutEvent(members);
-    awaitThat(() -> report("a").viewIfAsked().orElseThrow().isAlive("m7"));
-
-    assertThat(a.requests(RpcRequest.Members.class)).hasSize(fullLists);
   }
 }

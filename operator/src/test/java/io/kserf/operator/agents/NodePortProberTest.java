@@ -5,7 +5,6 @@ import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
@@ -18,14 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** Two agents, a and b. A port is open on their nodes and on two others. */
 class NodePortProberTest {
-  private static final Duration SOON = Duration.ofMinutes(1);
   private static final PortProbeTarget PORT = new PortProbeTarget(10250, List.of());
   private static final Set<String> OTHERS = Set.of("c", "d");
 
   private final FakeAgent a = FakeAgent.start("a", "t");
   private final FakeAgent b = FakeAgent.start("b", "t");
   private final AgentConnections cluster =
-      new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _) -> {});
+      new AgentConnections(AgentConnectionsFixture.PATIENT, () -> {}, (_, _) -> {});
   private final NodePortProber nodePortProber = cluster.portProber();
 
   @BeforeEach
@@ -35,7 +33,6 @@ class NodePortProberTest {
     b.reaches("a", "c", "d");
     cluster.update(List.of(a.agent(), b.agent()), Map.of(), FakeAgent.credentials("t"));
     await()
-        .atMost(SOON)
         .until(() -> cluster.reports().stream().allMatch(of -> of.viewIfAsked().isPresent()));
   }
 
@@ -50,14 +47,19 @@ class NodePortProberTest {
     List.of(a, b).forEach(agent -> agent.sees(members));
   }
 
+  /** Waits until both agents have reached the port, which they remember. */
   private void registerPort() {
     nodePortProber.register("policy", PORT);
-    await().atMost(SOON).until(() -> nodePortProber.probe(PORT, OTHERS).size() == 2);
+    awaitProbe(
+        found ->
+            assertThat(found)
+                .hasSize(2)
+                .containsEntry("c", new PortProbeResult(PORT.port(), 2, 2)));
   }
 
   /** On a busy machine an agent may answer too late for a probe; then it does not count. */
   private void awaitProbe(Consumer<Map<String, PortProbeResult>> expected) {
-    await().atMost(SOON).untilAsserted(() -> expected.accept(nodePortProber.probe(PORT, OTHERS)));
+    await().untilAsserted(() -> expected.accept(nodePortProber.probe(PORT, OTHERS)));
   }
 
   @Test
@@ -123,10 +125,9 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
 
-    try (var next = new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _) -> {})) {
+    try (var next = new AgentConnections(AgentConnectionsFixture.PATIENT, () -> {}, (_, _) -> {})) {
       next.update(List.of(a.agent(), b.agent()), Map.of(), FakeAgent.credentials("t"));
       await()
-          .atMost(SOON)
           .untilAsserted(
               () ->
                   assertThat(next.portProber().probe(PORT, Set.of("d")))
@@ -151,7 +152,7 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
     nodePortProber.register("policy", PORT);
-    await().atMost(SOON).until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
+    await().until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
 
     a.reaches("b", "c", "d");
     b.reaches("a", "c", "d");
@@ -166,7 +167,7 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
     nodePortProber.register("policy", PORT);
-    await().atMost(SOON).until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
+    await().until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
 
     assertThat(nodePortProber.probe(PORT, OTHERS)).doesNotContainKey("d");
   }
