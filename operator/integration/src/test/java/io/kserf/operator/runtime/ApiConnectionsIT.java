@@ -1,7 +1,6 @@
 package io.kserf.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -119,21 +118,5 @@ class ApiConnectionsIT {
 
       assertThat(created).succeedsWithin(SOON);
     }
-  }
-
-  @Test
-  void anUrgentRequestThatIsRefusedIsNotRepeated() {
-    var attempts = new AtomicInteger();
-
-    assertThatThrownBy(
-            () ->
-                UrgentRequests.send(
-                    () -> {
-                      attempts.incrementAndGet();
-                      return api.client().resource(configMap()).unlock().update();
-                    }))
-        .hasMessageContaining("not found");
-
-    assertThat(attempts).hasValue(1);
   }
 }

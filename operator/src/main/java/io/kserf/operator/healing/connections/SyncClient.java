@@ -24,11 +24,20 @@ final class SyncClient {
   private static final int CONCURRENT_REQUESTS = 64;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  private final Duration timeout;
   private Map<String, WatchedNode> sent = Map.of();
   private String sentVersion = "";
 
   /** The reports of the nodes that have accepted a list, and the errors of the others, by name. */
   record Results(SortedMap<String, ResetSync.Report> reports, SortedMap<String, String> failures) {}
+
+  SyncClient() {
+    this(TIMEOUT);
+  }
+
+  SyncClient(Duration timeout) {
+    this.timeout = timeout;
+  }
 
   /** Whether this list differs from the last one that was sent. */
   boolean isNew(Map<String, WatchedNode> watched) {
@@ -47,7 +56,7 @@ final class SyncClient {
             "", version, watched.values().stream().map(WatchedNode::toRpc).toList(), List.of());
     var changes = changesTo(watched, version);
     var results = new Results(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
-    var options = RpcOptions.of("").withTls(tls).withTimeouts(TIMEOUT, TIMEOUT);
+    var options = RpcOptions.of("").withTls(tls).withTimeouts(timeout, timeout);
     try (var threads =
         Executors.newFixedThreadPool(CONCURRENT_REQUESTS, Thread.ofVirtual().factory())) {
       receivers.forEach(

@@ -36,12 +36,18 @@ import java.util.Optional;
 public final class FenceExecutor {
   private final HttpClients httpClients = new HttpClients();
   private final String agentImage;
+  private final RedfishExecutor redfishExecutor;
 
   /**
    * @param agentImage the default image of Serf agents
    */
   public FenceExecutor(String agentImage) {
+    this(agentImage, RedfishExecutor.DEFAULT);
+  }
+
+  FenceExecutor(String agentImage, RedfishExecutor redfishExecutor) {
     this.agentImage = agentImage;
+    this.redfishExecutor = redfishExecutor;
   }
 
   Observation observe(SerfFenceSpec spec, KubernetesClient client) {
@@ -125,7 +131,7 @@ public final class FenceExecutor {
     }
     return switch (device) {
       case Fence.Redfish redfish ->
-          RedfishExecutor.execute(redfish, action, node, secret, request.mayAct());
+          redfishExecutor.execute(redfish, action, node, secret, request.mayAct());
       case Fence.FenceAgent agent ->
           new FenceAgentExecutor(agent, action, agentImage, client).execute(node, secret, request);
     };

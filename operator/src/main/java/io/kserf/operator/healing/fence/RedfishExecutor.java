@@ -9,6 +9,7 @@ import io.kserf.operator.healing.redfish.BmcException;
 import io.kserf.operator.healing.redfish.RedfishClient;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.Secrets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -17,9 +18,18 @@ import java.util.function.BooleanSupplier;
  * counts, never its response to a request, so the result is the state before the request.
  */
 final class RedfishExecutor {
-  private RedfishExecutor() {}
+  static final RedfishExecutor DEFAULT =
+      new RedfishExecutor(Duration.ofSeconds(3), Duration.ofSeconds(10));
 
-  static PowerResult execute(
+  private final Duration connectTimeout;
+  private final Duration timeout;
+
+  RedfishExecutor(Duration connectTimeout, Duration timeout) {
+    this.connectTimeout = connectTimeout;
+    this.timeout = timeout;
+  }
+
+  PowerResult execute(
       Fence.Redfish method, PowerAction action, Node node, Secret secret, BooleanSupplier mayAct) {
     var texts = Secrets.texts(secret);
 
@@ -29,7 +39,8 @@ final class RedfishExecutor {
             .map(NodeSystemInfo::getSystemUUID)
             .orElse("");
     boolean isSent = false;
-    try (var bmc = new RedfishClient(ResourceNames.nameOf(secret), texts)) {
+    try (var bmc =
+        new RedfishClient(ResourceNames.nameOf(secret), texts, connectTimeout, timeout)) {
       var system = bmc.find(uuid);
       boolean isOn = system.is(RedfishClient.ON);
       if (!isOn && !system.is(RedfishClient.OFF)) {

@@ -35,8 +35,6 @@ public final class RedfishClient implements AutoCloseable {
   public static final String ON = "On";
   public static final String OFF = "Off";
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_BODY_BYTES = 1 << 20;
 
   /** A search by UUID reads every system, so larger chassis must name theirs. */
@@ -48,6 +46,7 @@ public final class RedfishClient implements AutoCloseable {
   private final Map<String, String> secret;
   private final URI base;
   private final String authorization;
+  private final Duration timeout;
   private final HttpClient http;
 
   /**
@@ -66,10 +65,14 @@ public final class RedfishClient implements AutoCloseable {
 
   /**
    * @param secret has the keys that {@code fence.methods.redfish.secretRef} describes
+   * @param connectTimeout the timeout for a connection and its TLS handshake
+   * @param timeout the timeout for each request, including its response body
    */
-  public RedfishClient(String secretName, Map<String, String> secret) {
+  public RedfishClient(
+      String secretName, Map<String, String> secret, Duration connectTimeout, Duration timeout) {
     this.secretName = secretName;
     this.secret = secret;
+    this.timeout = timeout;
     base = parseUrl(require("url"));
     var credentials = require("username") + ":" + require("password");
     authorization = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
@@ -78,7 +81,7 @@ public final class RedfishClient implements AutoCloseable {
           HttpClient.newBuilder()
               .sslContext(BmcTrust.context(secret))
               .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(CONNECT_TIMEOUT)
+              .connectTimeout(connectTimeout)
               .executor(Thread::startVirtualThread)
               .build();
     } catch (GeneralSecurityException e) {
@@ -278,7 +281,7 @@ public final class RedfishClient implements AutoCloseable {
     try {
       // Unlike the request's own timeout, this one also covers the body.
       response =
-          http.sendAsync(request.build(), bodies).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+          http.sendAsync(request.build(), bodies).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw explain(e);
     } catch (InterruptedException e) {

@@ -18,6 +18,15 @@ public final class HttpClients {
   private static final int MAX_CLIENTS = 16;
 
   private final Map<String, HttpClient> clients = new HashMap<>(); // guarded by this
+  private final Duration connectTimeout;
+
+  public HttpClients() {
+    this(CONNECT_TIMEOUT);
+  }
+
+  HttpClients(Duration connectTimeout) {
+    this.connectTimeout = connectTimeout;
+  }
 
   /**
    * @param authorities certificates in PEM; empty for the public ones
@@ -31,12 +40,12 @@ public final class HttpClients {
         authorities.map(Digest::of).orElse(""), _ -> client(authorities));
   }
 
-  private static HttpClient client(Optional<byte[]> authorities) {
+  private HttpClient client(Optional<byte[]> authorities) {
     var client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(CONNECT_TIMEOUT)
+            .connectTimeout(connectTimeout)
             .executor(task -> Thread.ofVirtual().name("healing-webhook").start(task));
     authorities.map(HttpClients::context).ifPresent(client::sslContext);
     return client.build();

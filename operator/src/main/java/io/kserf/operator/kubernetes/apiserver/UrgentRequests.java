@@ -28,15 +28,21 @@ public final class UrgentRequests {
    * @throws KubernetesClientException if the request was refused, or if the last attempt failed
    */
   public static <T> T send(Supplier<T> request) {
+    return send(request, PATIENCE);
+  }
+
+  /** As above, with another time for each attempt before the next one starts. */
+  static <T> T send(Supplier<T> request, Duration patience) {
     try {
-      return firstAnswer(request);
+      return firstAnswer(request, patience);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new KubernetesClientException("interrupted while waiting for the API server", e);
     }
   }
 
-  private static <T> T firstAnswer(Supplier<T> request) throws InterruptedException {
+  private static <T> T firstAnswer(Supplier<T> request, Duration patience)
+      throws InterruptedException {
     var attempts = new ExecutorCompletionService<T>(Thread::startVirtualThread);
     int started = 0;
     int failed = 0;
@@ -45,7 +51,7 @@ public final class UrgentRequests {
         var _ = attempts.submit(request::get);
         started++;
       }
-      var ended = attempts.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      var ended = attempts.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
       if (ended == null) {
         continue;
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.agents.connection.RpcCredentials;
@@ -21,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ class SyncClientTest implements SyncServer.Receiver {
       new WatchedNode("b", List.of(Address.parse("10.0.0.2:7946")), List.of(), true);
 
   private final List<Map<String, WatchedNode>> received = new CopyOnWriteArrayList<>();
-  private final SyncClient client = new SyncClient();
+  private final SyncClient client = new SyncClient(Patience.DEADLINE);
   private final TlsFiles files = new TlsFiles();
   private ClusterCertificates certificates =
       ResetCertificates.next(Optional.empty(), "", Instant.now());
@@ -83,17 +83,19 @@ class SyncClientTest implements SyncServer.Receiver {
   }
 
   private RpcClient connect(TlsClient tls) {
-    return RpcClient.connect(RpcOptions.of("127.0.0.1:" + server.port()).withTls(tls));
+    return RpcClient.connect(
+        RpcOptions.of("127.0.0.1:" + server.port())
+            .withTls(tls)
+            .withTimeouts(Patience.DEADLINE, Patience.DEADLINE));
   }
 
-  /** Repeats the round, as the operator does if a busy machine misses the timeout. */
+  /** Repeats the round, as the operator does, until the server has read its new certificates. */
   private SyncClient.Results send(WatchedNode... nodes) {
     var watched = Stream.of(nodes).collect(Collectors.toMap(WatchedNode::name, node -> node));
     var receivers =
         Map.of(
             "n", Address.parse("127.0.0.1:" + server.port()), "off", Address.parse("127.0.0.1:1"));
     return await()
-        .atMost(Duration.ofMinutes(1))
         .until(
             () -> client.send(watched, receivers, operator()),
             results -> results.reports().containsKey("n"));

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.cluster.certificates.OperatorTestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RedfishExecutorTest {
   private static final String UUID = "01020304-0506-0708-090a-0b0c0d0e0f10";
 
+  private final RedfishExecutor executor =
+      new RedfishExecutor(Patience.DEADLINE, Patience.DEADLINE);
   private StubBmc bmc;
   private Map<String, String> secret;
   private PowerResult result;
@@ -68,7 +71,7 @@ class RedfishExecutorTest {
             stored.addToData(
                 key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
     result =
-        RedfishExecutor.execute(
+        executor.execute(
             new Fence.Redfish(new Fence.NodeSecretRef("bmc")),
             action,
             node,

@@ -2,6 +2,7 @@ package io.kserf.operator.healing.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.cluster.certificates.OperatorTestAuthority;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class WebhookExecutorTest {
   private static final Optional<byte[]> PUBLIC_AUTHORITIES = Optional.empty();
-  private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
+  private static final Duration LONG_ENOUGH = Patience.DEADLINE;
 
-  private final HttpClients httpClients = new HttpClients();
+  private final HttpClients httpClients = new HttpClients(LONG_ENOUGH);
 
   private Optional<String> post(String url, Optional<byte[]> authorities, Duration timeout) {
     var request = HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build();

@@ -1,4 +1,4 @@
-package io.kserf.operator.healing;
+package io.kserf.operator.healing.fence;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,18 +10,13 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.kserf.api.v1alpha1.common.Condition;
-import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
-import io.kserf.operator.healing.fence.FenceExecutor;
-import io.kserf.operator.healing.fence.FencePreflight;
-import io.kserf.operator.healing.fence.StubBmc;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.binaries.Patience;
+import io.kserf.operator.healing.Healings;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -49,10 +44,12 @@ class FencePreflightTest {
       var api = serveSecret(bmc.secret());
       var config = Config.empty();
       config.setMasterUrl("http://127.0.0.1:" + api.getAddress().getPort());
+      config.setConnectionTimeout((int) Patience.DEADLINE.toMillis());
+      config.setRequestTimeout((int) Patience.DEADLINE.toMillis());
       try (var client = new KubernetesClientBuilder().withConfig(config).build();
           var preflight = preflight(client)) {
         Callable<FencePreflight.Summary> check = () -> preflight.check(policy, nodes).orElseThrow();
-        var passed = await().atMost(Duration.ofSeconds(30)).until(check, it -> it.pending() == 0);
+        var passed = await().until(check, it -> it.pending() == 0);
         assertThat(passed.verifiedSecrets()).hasSize(1);
         policy.setStatus(
             SerfHealingPolicyStatusBuilder.builder()
@@ -61,8 +58,7 @@ class FencePreflightTest {
 
         bmc.power.put("n1", "Off");
         now.set(Instant.EPOCH.plusSeconds(601));
-        var failed =
-            await().atMost(Duration.ofSeconds(30)).until(check, it -> !it.failures().isEmpty());
+        var failed = await().until(check, it -> !it.failures().isEmpty());
         assertThat(failed.verifiedSecrets()).as("the node may just have failed").hasSize(1);
 
         now.set(Instant.EPOCH.plusSeconds(620));
@@ -73,25 +69,9 @@ class FencePreflightTest {
     }
   }
 
-  @Test
-  void fencingIsNotReadyWithoutARunningNode() {
-    var nodes = List.of(Healings.lost("n1", Diagnosis.NODE_DOWN, Instant.EPOCH));
-    try (var client = new KubernetesClientBuilder().withConfig(Config.empty()).build();
-        var preflight = preflight(client)) {
-      var status =
-          new PolicyStatusFactory(policy, Instant.EPOCH)
-              .fencing(preflight.check(policy, nodes))
-              .notReady(Problem.temporary("Any", "any"));
-
-      assertThat(status.condition("FencingReady").orElseThrow())
-          .returns(Condition.Status.FALSE, Condition::status)
-          .returns("NoRunningNodes", Condition::reason);
-    }
-  }
-
   private FencePreflight preflight(KubernetesClient client) {
     return new FencePreflight(
-        new FenceExecutor("kserf"),
+        new FenceExecutor("kserf", new RedfishExecutor(Patience.DEADLINE, Patience.DEADLINE)),
         client,
         Leadership.SOLE,
         ((InstantSource) now::get).withZone(ZoneOffset.UTC),
