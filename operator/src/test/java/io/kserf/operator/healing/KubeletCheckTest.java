@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class KubeletCheckTest {
@@ -20,7 +19,7 @@ class KubeletCheckTest {
     try {
       assertThat(KubeletCheck.hangs(IP, port)).isTrue();
       server.start();
-      await().atMost(Duration.ofMinutes(1)).until(() -> !KubeletCheck.hangs(IP, port));
+      await().until(() -> !KubeletCheck.hangs(IP, port));
     } finally {
       server.stop(0);
     }

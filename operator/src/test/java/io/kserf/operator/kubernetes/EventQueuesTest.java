@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +30,6 @@ import org.junit.jupiter.api.Test;
 
 @Order(1)
 class EventQueuesTest {
-  private static final Duration SOON = Duration.ofSeconds(60);
-
   private final EventQueues queues = new EventQueues();
 
   /** Notes of the Events that the API server has accepted, by namespace. */
@@ -108,7 +105,7 @@ class EventQueuesTest {
   }
 
   private void awaitNotes(String namespace, List<String> notes) {
-    await().atMost(SOON).until(() -> notesIn(namespace), notes::equals);
+    await().until(() -> notesIn(namespace), notes::equals);
   }
 
   private List<String> notesIn(String namespace) {
@@ -142,7 +139,7 @@ class EventQueuesTest {
     awaitNotes("other", notes);
     webhookIsBack.countDown();
     add("slow", "last");
-    await().atMost(SOON).until(() -> notesIn("slow").contains("last"));
+    await().until(() -> notesIn("slow").contains("last"));
     assertThat(written.get("slow"))
         .hasSizeBetween(EventQueues.CAPACITY - notes.size(), EventQueues.CAPACITY)
         .startsWith("event 0", "event 1", "event 2");

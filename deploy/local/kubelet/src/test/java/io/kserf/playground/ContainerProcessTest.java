@@ -19,7 +19,8 @@ class ContainerProcessTest {
 
     ContainerProcess.endLeftOvers(pidDirectory);
 
-    assertThat(leftOver.isAlive()).isFalse();
+    // The Process itself learns of the exit later, on another thread.
+    assertThat(leftOver.toHandle().isAlive()).isFalse();
     assertThat(pidDirectory).isEmptyDirectory();
   }
 }
