@@ -70,8 +70,11 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   /** In place of a member's status: it is alive, and unreachable. */
   private static final String UNREACHABLE = "unreachable";
 
-  /** A Lease that is renewed every 2 s. */
-  private static final int LEASE_SECONDS = 8;
+  /** The Lease of a running kubelet does not become overdue if a busy machine delays renewals. */
+  private static final int LEASE_SECONDS = 600;
+
+  /** The Lease of a kubelet that has stopped is overdue 5 s after its last renewal. */
+  private static final int SILENT_LEASE_SECONDS = 8;
 
   /** For the running test. */
   ClusterFixture fixture;
@@ -182,8 +185,17 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
     awaitCondition(name, "HealingAllowed", "WithinLimits");
   }
 
-  void silenceKubelet(String name) {
+  /** Synchronized with {@link #renewAll}, so that no renewal arrives afterwards. */
+  synchronized void silenceKubelet(String name) {
     kubelets.remove(full(name));
+    fixture
+        .client
+        .leases()
+        .inNamespace("kube-node-lease")
+        .withName(full(name))
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\": {\"leaseDurationSeconds\": %d}}".formatted(SILENT_LEASE_SECONDS));
   }
 
   void die(String name) {
@@ -228,7 +240,7 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   void fallSilent(String... names) {
     var silent = Stream.of(names).map(this::full).toList();
     allAgentsSee(Set.copyOf(silent));
-    silent.forEach(kubelets::remove);
+    Stream.of(names).forEach(this::silenceKubelet);
   }
 
   void comeBack(String name) {
@@ -316,7 +328,7 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
    * A Lease that cannot be renewed is tried again, as by kubelets. If this task threw, the executor
    * would not run it again.
    */
-  private void renewAll() {
+  private synchronized void renewAll() {
     try {
       kubelets.forEach(this::renew);
     } catch (KubernetesClientException e) {
