@@ -16,6 +16,7 @@ import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -325,10 +326,13 @@ class TroubleIT {
   }
 
   private void says(String type, String reason, String... words) {
-    var status =
-        fixture.awaitStatus(
-            SOON, now -> now.condition(type).filter(c -> c.reason().equals(reason)).isPresent());
-    assertThat(status.condition(type).orElseThrow().message()).contains(words);
+    fixture.awaitStatus(
+        SOON,
+        now ->
+            now.condition(type)
+                .filter(c -> c.reason().equals(reason))
+                .filter(c -> Stream.of(words).allMatch(c.message()::contains))
+                .isPresent());
   }
 
   private void isOver(String reason) {

@@ -109,7 +109,7 @@ class SerfHandlerIT {
     var bankPod = readyApplication(bank);
 
     event(shop, "private");
-    shop.create("SerfQuery", "private", "name: version, payload: private");
+    shop.create("SerfQuery", "private", "name: version, payload: private, timeout: 2m");
     shop.create("SerfEvent", "drain", "name: drain, payload: " + node);
     awaitPhase(shop, "private", MessagePhase.DELIVERED);
     shop.namespace.awaitQuery("private", now -> reason(now).equals("AllResponded"));

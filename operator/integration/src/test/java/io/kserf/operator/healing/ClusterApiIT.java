@@ -107,7 +107,8 @@ class ClusterApiIT {
               storage: true
               schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
         """
-            .formatted(plural, kind));
+            .formatted(plural, kind),
+        "--server-side"); // Both tests may create it at the same time.
     healing.fixture.api.awaitServed(plural + ".cluster.x-k8s.io");
   }
 

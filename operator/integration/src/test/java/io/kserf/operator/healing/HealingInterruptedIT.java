@@ -55,37 +55,25 @@ class HealingInterruptedIT {
   }
 
   @Test
-  void anOperatorThatIsKilledNeverStartsASecondJob() {
+  void afterOperatorAndAgentsRestartANodeGetsNoSecondJobAndNoTimeToReboot() {
     healing.policy(
         "heal",
         QUICK
-            + ", steps: [{job: {template: {spec: {restartPolicy: Never, containers: [{name: a,"
-            + " image: a}]}}}}]");
+            + ", steps: [{timeout: 10m, job: {template: {spec: {restartPolicy: Never, containers:"
+            + " [{name: a, image: a}]}}}}, {event: {name: lost}}]");
     healing.die("d");
     var jobs = healing.fixture.client.batch().v1().jobs().inNamespace(healing.fixture.namespace);
     await().atMost(SOON).until(() -> jobs.list().getItems().size() == 1);
-    healing.stopOperator();
-    healing.startOperator();
 
-    healing.complete(jobs.list().getItems().getFirst());
-
-    healing.awaitSteps("heal", StepPhase.DONE);
-    assertThat(jobs.list().getItems()).hasSize(1);
-  }
-
-  @Test
-  void aNodeThatIsBeingHealedGetsNoTimeToRebootAfterOperatorAndAgentsRestart() {
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 8s, event: {name: lost}}]");
-    healing.die("d");
-    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.PENDING);
     healing.stopOperator();
     healing.forgetFailedMembers();
     healing.patchStatus(
         "node/" + healing.full("d"), "{conditions: [{type: Ready, status: Unknown}]}");
-
     healing.startOperator();
+    healing.complete(jobs.list().getItems().getFirst());
 
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
+    assertThat(jobs.list().getItems()).hasSize(1);
   }
 
   @Test

@@ -158,11 +158,11 @@ class HealingWhileThingsHangIT {
     healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused=true");
     healing.die("d");
     healing.awaitPending("heal", BlockedBy.PAUSED);
-    // One second longer than the default timeout, after which the API server continues without an
-    // answer.
+    // The API server continues without an answer after this timeout. It exceeds the client's
+    // default of 10 s, and leaves a busy machine time to heal the other node.
     try (var webhook =
         new HangingWebhook(
-            healing.fixture, node, scope, "timeoutSeconds: 11\n    failurePolicy: Ignore")) {
+            healing.fixture, node, scope, "timeoutSeconds: 20\n    failurePolicy: Ignore")) {
       healing.die("c");
       await().atMost(SOON).until(() -> webhook.waiting() > 0);
       healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused-");

@@ -119,7 +119,7 @@ class HealingWithoutLeadersIT {
 
     healing.die("d");
     healing.awaitPolicy("heal", status -> !status.notReadyNodes().isEmpty());
-    assertThat(apps.endpoints("web")).containsExactly(true, false);
+    await().atMost(SOON).until(() -> apps.endpoints("web").equals(List.of(true, false)));
     assertThat(apps.endpoints("peers")).containsExactly(true, true);
 
     healing.comeBack("d");

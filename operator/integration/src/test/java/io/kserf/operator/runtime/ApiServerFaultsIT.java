@@ -73,6 +73,7 @@ class ApiServerFaultsIT {
     proxy.answers(
         line -> Optional.of(FaultyProxy.answer(429, "TooManyRequests", "Retry-After: 1\n")));
     int before = proxy.requests();
+    long start = System.nanoTime();
     agent.sees(alive(node), failed("vm"));
     fixture.event("meanwhile", "");
     await()
@@ -80,10 +81,13 @@ class ApiServerFaultsIT {
         .atMost(Duration.ofSeconds(30))
         .until(() -> fixture.status().memberCounts().failed() == 0);
     int sent = proxy.requests() - before;
+    int seconds = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds();
     System.out.printf(
-        "while an API server was overloaded for 10 s it received %d requests%n", sent);
+        "while an API server was overloaded for %d s it received %d requests%n", seconds, sent);
     assertThat(proxy.answers(429)).as("requests were rejected").isPositive();
-    assertThat(sent).as("no hot loop: a few objects, each at most twice a second").isLessThan(200);
+    assertThat(sent)
+        .as("no hot loop: a few objects, each at most twice a second")
+        .isLessThan(20 * seconds);
 
     proxy.forwardsEverything();
 

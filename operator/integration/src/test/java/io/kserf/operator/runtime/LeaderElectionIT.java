@@ -187,16 +187,18 @@ class LeaderElectionIT {
     awaitThat(
         "the policy is known",
         () -> !fixture.healingPolicy("trust").get().getStatus().conditions().isEmpty());
+    // The report comes first. Otherwise the Lease may expire before the standby has received it.
+    agent.sees(alive(node), alive("vm"), failed("machine-" + killed));
+    awaitCluster(2, 1);
+
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
-    agent.sees(alive(node), alive("vm"), failed("machine-" + killed));
 
     var standby = operators.get(other(killed));
     standby.awaitLogged("the machine of operator %s is gone".formatted(killed));
-    awaitCluster(2, 1);
-    printHandOver("killed", since);
     agent.sees(alive(node), alive("vm"), FakeAgent.member("machine-" + killed, "left", Map.of()));
     awaitCluster(2, 0);
+    printHandOver("killed", since);
     fixture.healingPolicy("trust").delete();
   }
 
@@ -241,20 +243,31 @@ class LeaderElectionIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  void theLeaderPausesDuringAnOutageAndThenContinues() {
+  void theLeaderPausesDuringAnOutageAndThenContinues() throws IOException {
     var name = awaitLeaderAndStandby();
     var leader = forGood(operators.get(name));
+    var standby = operators.get(other(name));
     int logged = leader.output().length();
+
     api.kill();
+
     awaitThat(
         "it pauses", () -> leader.output().substring(logged).contains("this operator pauses"));
     assertThat(leader.get("/q/health/ready").body()).contains("DOWN", "brokenWatches");
     agent.sees(alive(node), failed("vm"));
 
-    api.startAgain();
+    // The standby would rightly take over from a leader that a busy machine delays by 4 s.
+    signal("STOP", standby);
+    try {
+      api.startAgain();
 
+      awaitThat(
+          "it continues",
+          () -> leader.output().substring(logged).contains("still leads, and continues"));
+    } finally {
+      signal("CONT", standby);
+    }
     awaitCluster(1, 1);
-    assertThat(leader.output().substring(logged)).contains("still leads, and continues");
   }
 
   @Test

@@ -206,9 +206,9 @@ class PackagedOperatorIT {
       gossipCluster.request("now");
       await().atMost(SOON).until(() -> !gossipCluster.store().target().primary().equals(old));
       var fresh = gossipCluster.store().target().primary();
-      holdInTheMiddle(fixture, gossipCluster.agents, "repeated");
       // It writes Events in the background, and its successor does not repeat them.
       await().atMost(SOON).until(() -> !fixture.eventNotes("KeyRotationStarted").isEmpty());
+      holdInTheMiddle(fixture, gossipCluster.agents, "repeated");
       operator.kill();
       var logged = operator.output();
       operator.close();
