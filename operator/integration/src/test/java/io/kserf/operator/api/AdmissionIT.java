@@ -11,7 +11,6 @@ import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -261,7 +260,6 @@ class AdmissionIT {
   void everyFieldIsExplained() {
     // The API server publishes schemas a moment after it knows the resources.
     await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () -> {
               api.kubectl("explain", "serfcluster");

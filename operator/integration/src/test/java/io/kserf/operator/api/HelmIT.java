@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code helm install --wait} of Helm 4, with a chart that contains a SerfCluster. */
 @Tag("full")
 class HelmIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   private static Path helm;
 

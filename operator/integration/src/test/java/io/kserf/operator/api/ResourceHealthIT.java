@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Patience;
 import io.kserf.binaries.Repository;
 import io.kserf.daemon.handler.Action;
 import io.kserf.operator.fixtures.ClusterFixture;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class ResourceHealthIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @TempDir private static Path folder;
   private static Path program;

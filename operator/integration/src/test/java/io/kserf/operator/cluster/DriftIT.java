@@ -13,7 +13,6 @@ import io.kserf.operator.fixtures.OwnOperator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +71,6 @@ class DriftIT {
     kubectl("apply", "-f", folder.toString());
     try {
       await()
-          .atMost(Duration.ofSeconds(90))
           .until(
               () ->
                   !kubectl(

@@ -5,6 +5,7 @@ import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The operator makes separated agents join each other, at a real API server. */
 @Tag("full")
 class JoinIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

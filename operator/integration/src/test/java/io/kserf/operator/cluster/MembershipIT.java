@@ -14,6 +14,7 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
+import io.kserf.binaries.Patience;
 import io.kserf.daemon.handler.Action;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Members in status and slices, at a real API server, with fake agents. */
 @Tag("full")
 class MembershipIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

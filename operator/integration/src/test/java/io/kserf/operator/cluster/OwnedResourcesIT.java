@@ -4,6 +4,7 @@ import static io.kserf.operator.agents.FakeAgent.alive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.kube.FakeNodes;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Order(1)
 @Tag("full")
 class OwnedResourcesIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 
@@ -258,7 +259,6 @@ class OwnedResourcesIT {
     var paths = "{.spec.template.metadata} {.spec.template.spec.volumes[-1].secret.secretName}";
 
     await()
-        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () ->
                 assertThat(fixture.find("daemonset/fleet-agent", paths))

@@ -3,6 +3,7 @@ package io.kserf.operator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.ApiServer;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Order(2)
 @Tag("full")
 class PodMonitorIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   /** A CRD that is just enough for the API server to accept PodMonitors. */
   private static final String POD_MONITORS =
@@ -75,7 +76,6 @@ class PodMonitorIT {
 
     fixture.api.apply(POD_MONITORS);
     await()
-        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () ->
                 assertThat(get(monitor, "{.spec}"))

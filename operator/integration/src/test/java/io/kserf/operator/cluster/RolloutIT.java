@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.UpdateStatus;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("full")
 class RolloutIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

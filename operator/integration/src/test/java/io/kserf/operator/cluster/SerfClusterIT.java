@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.agents.FakeKeys;
 import io.kserf.operator.cluster.encryption.GossipKeyring;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The reconciler of SerfClusters at a real API server, with fake agents. */
 @Tag("full")
 class SerfClusterIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

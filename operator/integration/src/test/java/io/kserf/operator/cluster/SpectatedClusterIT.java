@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.HashicorpCluster;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A SerfCluster with spec.spectate, whose members are agents of HashiCorp's serf. */
 @Tag("full")
 class SpectatedClusterIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
   private static final String KEY = "T9jncgl9mbLus+baTTa7q7nPSUrXwbDi2dhbtqir37s=";
   private static final String NEW_KEY = "5K9OtfP7efFrNKe5WCQvXvnaXJ5cWP0SvXiwe0kkjM4=";
 

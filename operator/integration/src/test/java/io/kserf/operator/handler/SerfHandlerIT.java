@@ -12,6 +12,7 @@ import io.kserf.api.v1alpha1.messages.HandlerResults;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
+import io.kserf.binaries.Patience;
 import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.EventHandlers;
 import io.kserf.daemon.handler.PodHandlers;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("full")
 class SerfHandlerIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
   private static final String ALLOW_ALL = "allowedNamespaces: {from: All}";
 
   private static final String FOR_CONFIG_MAP =

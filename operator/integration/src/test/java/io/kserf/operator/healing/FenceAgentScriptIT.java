@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -186,7 +185,6 @@ class FenceAgentScriptIT {
                 "--command-file=" + commands,
                 "--state-dir=" + directory));
     await("the BMC listens")
-        .atMost(Duration.ofSeconds(30))
         .until(() -> Files.readString(Path.of("/proc/net/udp")).contains(":%04X ".formatted(port)));
     return bmc;
   }

@@ -20,6 +20,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * members have failed, and this class renews the nodes' Leases as their kubelets do.
  */
 final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
-  static final Duration SOON = Duration.ofSeconds(90);
+  static final Duration SOON = Patience.DEADLINE;
   static final String TAINT = "kserf.io/unreachable";
 
   /** Settings of a policy that acts as soon as possible. */

@@ -283,7 +283,7 @@ class SerfHealingPolicyIT {
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     var name = healing.healing("heal").orElseThrow().getMetadata().getName();
-    healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=60s");
+    healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=2m");
 
     healing.awaitHealing("heal", status -> status.blockedBy() == BlockedBy.COOLDOWN);
     assertThat(healing.kubectlNode("d", "{.spec.taints[?(@.key=='kserf.io/unreachable')].effect}"))
@@ -325,7 +325,7 @@ class SerfHealingPolicyIT {
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.fixture.api.kubectl(
-        "delete", "shp", healing.fixture.policyName("heal"), "--timeout=60s");
+        "delete", "shp", healing.fixture.policyName("heal"), "--timeout=2m");
 
     healing.awaitEnd("heal", HealingOutcome.RELEASED);
     healing.assertUntouched("d");

@@ -301,7 +301,6 @@ public final class ApiServer implements AutoCloseable {
     applyUnvalidated("deploy/base");
     // The API server makes this namespace itself, a moment after it is ready.
     await("namespace kube-node-lease")
-        .atMost(Duration.ofSeconds(30))
         .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
     applyUnvalidated("deploy/healing");
     applyUnvalidated("deploy/configmap-refresh");
@@ -324,7 +323,6 @@ public final class ApiServer implements AutoCloseable {
   public void awaitServed(String... resources) {
     var kinds = String.join(",", resources);
     await("the API server knows " + kinds)
-        .atMost(Duration.ofSeconds(60))
         .until(() -> tryKubectl("get", kinds, "--all-namespaces").isPresent());
   }
 

@@ -13,7 +13,6 @@ public final class Edits {
   /** Edits again if another client wrote in between, as clients of an API server have to. */
   public static void retryOnConflict(Runnable edit) {
     await("an edit without a conflict")
-        .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptionsMatching(Edits::isConflict)
         .until(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DeathWhileSendingIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   /** More requests than any of these tests needs. */
   private static final int ENOUGH = 30;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The reconciler of SerfEvents at a real API server, with a fake agent. */
 @Tag("full")
 class SerfEventIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 

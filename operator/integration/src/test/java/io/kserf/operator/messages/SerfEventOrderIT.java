@@ -168,7 +168,6 @@ class SerfEventOrderIT {
             .withName(name);
     var object =
         await()
-            .atMost(Duration.ofMinutes(1))
             .until(resource::get, it -> !it.getMetadata().getAnnotations().isEmpty());
     object.getAdditionalProperties().remove("status");
     object.setMetadata(

@@ -212,7 +212,6 @@ class SerfQueryIT {
     fixture.query("brief", ", ttlAfterFinished: 2s");
 
     await()
-        .atMost(Duration.ofSeconds(90))
         .until(
             () ->
                 fixture

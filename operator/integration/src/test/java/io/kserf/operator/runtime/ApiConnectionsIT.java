@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.FaultyProxy;
 import io.kserf.operator.kube.SharedApiServer;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("full")
 class ApiConnectionsIT {
   /** Shorter than the five minutes after which the client renews a watch by itself. */
-  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration SOON = Patience.DEADLINE;
 
   private final CompletableFuture<Optional<String>> never = new CompletableFuture<>();
   private final String name = "connections-" + UUID.randomUUID();

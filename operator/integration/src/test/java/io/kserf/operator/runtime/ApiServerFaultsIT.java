@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.RunningOperator;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedApiServer.class)
 @Tag("full")
 class ApiServerFaultsIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
 
   private FaultyProxy proxy;
   private RunningOperator operator;
@@ -78,7 +79,6 @@ class ApiServerFaultsIT {
     fixture.event("meanwhile", "");
     await()
         .during(Duration.ofSeconds(10))
-        .atMost(Duration.ofSeconds(30))
         .until(() -> fixture.status().memberCounts().failed() == 0);
     int sent = proxy.requests() - before;
     int seconds = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds();

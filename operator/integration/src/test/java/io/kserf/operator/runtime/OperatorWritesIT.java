@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -57,7 +56,6 @@ class OperatorWritesIT {
   static void awaitThePolicy(ApiServer api) {
     operator = api.newOperatorClient();
     await()
-        .atMost(Duration.ofSeconds(45))
         .untilAsserted(
             () ->
                 assertThatThrownBy(
@@ -189,7 +187,6 @@ class OperatorWritesIT {
           agent -> author.resource(cluster.formatted(agent)).dryRun().create();
       grant.accept("serfclusters");
       await()
-          .atMost(Duration.ofSeconds(45))
           .untilAsserted(
               () ->
                   assertThatThrownBy(() -> create.apply(template))
@@ -198,7 +195,6 @@ class OperatorWritesIT {
 
       grant.accept("pods");
       await()
-          .atMost(Duration.ofSeconds(45))
           .ignoreExceptions()
           .until(() -> create.apply(template) != null);
     }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
+import io.kserf.binaries.Patience;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 @Tag("full")
 class PackagedOperatorIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   private static final String FENCE =
       """

@@ -3,6 +3,7 @@ package io.kserf.operator.runtime;
 import static io.kserf.operator.agents.FakeAgent.alive;
 import static io.kserf.operator.fixtures.ClusterFixture.has;
 
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OwnOperator
 @Tag("full")
 class SeveralNamespacesIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   @RegisterExtension final OperatorFixture first = new OperatorFixture("first");
   @RegisterExtension final OperatorFixture second = new OperatorFixture("second");

@@ -176,7 +176,6 @@ class SerfServiceIT {
       long began = System.nanoTime();
       agent.sees(web("web1", 1, "alive"), web("web2", 2, there ? "alive" : "failed"));
       await()
-          .atMost(Duration.ofSeconds(90))
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(10))
           .until(() -> endpoints("web").size() == (there ? 2 : 1));
@@ -372,7 +371,7 @@ class SerfServiceIT {
   }
 
   private void awaitEndpoints(String service, Predicate<List<Endpoint>> wanted) {
-    await().atMost(Duration.ofSeconds(90)).until(() -> endpoints(service), wanted);
+    await().until(() -> endpoints(service), wanted);
   }
 
   private Service service(String name) {

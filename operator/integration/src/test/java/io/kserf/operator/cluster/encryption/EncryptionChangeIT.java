@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.EncryptedCluster;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OwnOperator
 @Tag("full")
 class EncryptionChangeIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
   private static final String CLEAR = "encryption: {mode: Disabled, allowUnencrypted: true}";
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.cluster.KeyRotation.Phase;
 import io.kserf.api.v1alpha1.cluster.KeyUsage;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.EncryptedCluster;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OwnOperator
 @Tag("full")
 class KeyRotationIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Patience.DEADLINE;
   private static final String USERS_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
   private static final String USERS_NEXT_KEY = "AAAAAAAAAAAAAAAAAAAAAQ==";
 

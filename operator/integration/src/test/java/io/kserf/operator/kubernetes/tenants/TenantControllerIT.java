@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
+import io.kserf.binaries.Patience;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedApiServer.class)
 @Tag("full")
 class TenantControllerIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Patience.DEADLINE;
 
   private ClusterFixture shop;
   private ClusterFixture bank;
