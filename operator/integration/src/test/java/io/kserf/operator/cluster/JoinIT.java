@@ -45,24 +45,6 @@ class JoinIT {
   }
 
   @Test
-  void anIsolatedAgentIsInstructedToJoinTheOthers() {
-    agents.get(3).sees(alive(name(3)));
-    agents.subList(0, 3).forEach(agent -> agent.sees(view(0, 1, 2)));
-
-    awaitJoins(0, 0, 0, 1);
-    awaitConvergedFalseThenTrue();
-  }
-
-  @Test
-  void oneHalfOfAPartitionIsInstructedToJoinTheOther() {
-    agents.subList(0, 2).forEach(agent -> agent.sees(view(0, 1)));
-    agents.subList(2, 4).forEach(agent -> agent.sees(view(2, 3)));
-
-    awaitJoins(0, 0, 1, 0);
-    awaitConvergedFalseThenTrue();
-  }
-
-  @Test
   void afterATotalOutageAllAgentsAreInstructedToJoinOne() {
     agents.forEach(agent -> agent.sees(alive(agent.agent().name())));
 

@@ -9,6 +9,7 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.kube.FakeNodes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -40,7 +41,6 @@ class OwnedResourcesIT {
       daemonset/fleet-agent      | {"spec": {"template": {"spec": {"hostNetwork": false}}}} | {.spec.template.spec.hostNetwork} | true
       daemonset/fleet-agent      | {"spec": {"updateStrategy": {"type": "RollingUpdate"}}}  | {.spec.updateStrategy.type} | OnDelete
       configmap/fleet-config     | {"data": {"agent.json": "{}"}}                           | {.data.agent\\.json} | "profile" : "lan"
-      secret/fleet-rpc           | {"data": {"ca.crt": "bm9uZQ=="}}                         | {.data.ca\\.crt} | LS0tLS1CRUdJTi
       secret/fleet-certificates  | {"data": {"ca.crt": null}}                               | {.data.ca\\.crt} | LS0tLS1CRUdJTi
       service/fleet              | {"spec": {"selector": {"app.kubernetes.io/instance": "x"}}} | {.spec.selector.app\\.kubernetes\\.io/instance} | fleet
       serviceaccount/fleet-agent | {"automountServiceAccountToken": true}                   | {.automountServiceAccountToken} | false
@@ -84,27 +84,31 @@ class OwnedResourcesIT {
     assertThat(get("secret/fleet-rpc", "{.data.ca\\.crt}")).isNotEmpty();
   }
 
+  /** CertificatesIT deletes the Secrets with certificates. */
   @Test
   void deletedObjectsAreCreatedAgain() {
     running();
 
-    for (var object :
-        List.of(
-            "daemonset/fleet-agent",
-            "configmap/fleet-config",
-            "secret/fleet-rpc",
-            "secret/fleet-client",
-            "secret/fleet-reader",
-            "secret/fleet-certificates",
-            "service/fleet",
-            "serviceaccount/fleet-agent")) {
-      var before = get(object, "{.metadata.uid}");
-      fixture.api.kubectl("delete", object, "-n", fixture.namespace, "--wait=false");
+    deleteAndAwait("daemonset/fleet-agent");
+    deleteAndAwait("configmap/fleet-config");
+    deleteAndAwait("service/fleet");
+    deleteAndAwait("serviceaccount/fleet-agent");
+    // Secrets are not watched, so each round waits for a resync.
+    deleteAndAwait("secret/fleet-client", "secret/fleet-reader");
+  }
 
+  private void deleteAndAwait(String... objects) {
+    var uids = new HashMap<String, String>();
+    for (var object : objects) {
+      uids.put(object, get(object, "{.metadata.uid}"));
+      fixture.api.kubectl("delete", object, "-n", fixture.namespace, "--wait=false");
+    }
+    for (var object : objects) {
       await(object)
           .atMost(SOON)
-          .untilAsserted(
-              () -> assertThat(get(object, "{.metadata.uid}")).isNotEmpty().isNotEqualTo(before));
+          .until(
+              () -> get(object, "{.metadata.uid}"),
+              uid -> !uid.isEmpty() && !uid.equals(uids.get(object)));
     }
   }
 

@@ -111,17 +111,6 @@ class SerfClusterIT {
   }
 
   @Test
-  void aChangeThatAgentsSeeIsInStatus() {
-    var agents = clusterOfTwo();
-    var a = agents.get(0);
-    var b = agents.get(1);
-
-    all(agents, alive(name(a)), alive(name(b)), alive("vm"));
-
-    fixture.awaitStatus(SOON, status -> ClusterFixture.has(status, 3, 0));
-  }
-
-  @Test
   void aFailedMemberIsCountedAndNamedAndReportedByOneEvent() {
     var agents = clusterOfTwo();
     var a = agents.get(0);

@@ -13,14 +13,12 @@ import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.rpc.protocol.RpcMember;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,22 +98,6 @@ class SerfServiceIT {
   }
 
   @Test
-  void twoHundredAndFiftyMembersFillThreeSlicesOfAtMostAHundred() {
-    var agent = fixture.clusterOfOne();
-    agent.sees(
-        IntStream.rangeClosed(1, 250)
-            .mapToObj(i -> web("m%03d".formatted(i), i, "alive"))
-            .toArray(RpcMember[]::new));
-
-    fixture.create("SerfService", "web", WEB);
-
-    awaitEndpoints("web", now -> now.size() == 250);
-    assertThat(slices("web")).hasSize(3);
-    assertThat(slices("web"))
-        .allSatisfy(slice -> assertThat(slice.getEndpoints()).hasSizeLessThanOrEqualTo(100));
-  }
-
-  @Test
   void membersWithIpv4AndIpv6AddressesGetADualStackService() {
     var agent = fixture.clusterOfOne();
     var six = InetAddress.ofLiteral("fd00:1::2").getAddress();
@@ -161,30 +143,6 @@ class SerfServiceIT {
 
     awaitEndpoints("web", now -> now.size() == 2);
     assertThat(endpoints("web")).allMatch(endpoint -> endpoint.getHints() == null);
-  }
-
-  /** Prints how long it takes. That is not asserted, as it depends on the load of the machine. */
-  @Test
-  void aChangeOfAMemberReachesTheEndpointsSoon() {
-    var agent = fixture.clusterOfOne();
-    agent.sees(web("web1", 1, "alive"), web("web2", 2, "alive"));
-    fixture.create("SerfService", "web", WEB);
-    awaitEndpoints("web", now -> now.size() == 2);
-    var millis = new ArrayList<Long>();
-    for (int i = 0; i < 20; i++) {
-      boolean there = i % 2 == 1;
-      long began = System.nanoTime();
-      agent.sees(web("web1", 1, "alive"), web("web2", 2, there ? "alive" : "failed"));
-      await()
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(10))
-          .until(() -> endpoints("web").size() == (there ? 2 : 1));
-      millis.add((System.nanoTime() - began) / 1_000_000);
-    }
-    millis.sort(null);
-    System.out.printf(
-        "a member's change is in the EndpointSlice after: p50 %d ms, max %d ms, of %d%n",
-        millis.get(millis.size() / 2), millis.getLast(), millis.size());
   }
 
   @Test

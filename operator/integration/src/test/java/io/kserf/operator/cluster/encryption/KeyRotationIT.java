@@ -53,8 +53,9 @@ class KeyRotationIT {
   }
 
   @Test
-  void aRequestRotatesTheKeyOfEveryMemberAndOfTheSecret() {
+  void aRequestRotatesTheKeyOfEveryMemberAndOfTheSecretWithoutRestartingAgents() {
     gossipCluster = new EncryptedCluster(fixture, "");
+    var generation = gossipCluster.daemonSetGeneration();
     var old = gossipCluster.store().keyring().primary();
 
     gossipCluster.request("today");
@@ -70,6 +71,7 @@ class KeyRotationIT {
     assertThat(status.keys().rotation().lastRotationTime()).isNotNull();
     assertThat(status.keys().heldBy())
         .containsExactly(new KeyUsage(GossipKeyring.fingerprint(fresh), 2));
+    assertThat(gossipCluster.daemonSetGeneration()).isEqualTo(generation);
     await().atMost(SOON).until(() -> fixture.eventNotes("KeyRotationFinished").size() == 1);
     assertThat(fixture.eventNotes("KeyRotationStarted"))
         .singleElement()
@@ -94,19 +96,6 @@ class KeyRotationIT {
         .hasAtLeastOneElementOfType(RpcRequest.ListKeys.class)
         .noneMatch(RpcRequest.InstallKey.class::isInstance)
         .noneMatch(RpcRequest.UseKey.class::isInstance);
-  }
-
-  @Test
-  void aRotationDoesNotRestartAgents() {
-    gossipCluster = new EncryptedCluster(fixture, "");
-    var generation = gossipCluster.daemonSetGeneration();
-    var old = gossipCluster.store().keyring().primary();
-
-    gossipCluster.request("now");
-
-    gossipCluster.awaitForgotten(old);
-    gossipCluster.awaitSynced("Synced");
-    assertThat(gossipCluster.daemonSetGeneration()).isEqualTo(generation);
   }
 
   @Test
