@@ -96,8 +96,7 @@ class CommandLineIT {
 
     awaitKeys(List.of("-install", fresh), "Successfully installed key!");
     awaitKeys(List.of("-use", fresh), "Successfully changed primary key!");
-    // On a busy machine, a stream that was encrypted with the old key may still be in flight.
-    cluster.expectComplaint("failed to receive: no installed keys could decrypt");
+    cluster.expectMessagesWithARemovedKey();
     awaitKeys(List.of("-remove", MixedCluster.KEY), "Successfully removed key!");
 
     awaitKeys(List.of("-list"), fresh + "  [2/2]\n");

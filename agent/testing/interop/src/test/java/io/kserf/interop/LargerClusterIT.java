@@ -127,6 +127,7 @@ class LargerClusterIT {
             assertThat(ours1.run("keys", "-list").lines())
                 .contains(MixedCluster.KEY + "  [6/6]", FRESH_KEY + " ".repeat(22) + "[6/6]"));
     untilGossipReachedAll(() -> ours2.run("keys", "-use", FRESH_KEY));
+    cluster.expectMessagesWithARemovedKey();
     untilGossipReachedAll(() -> theirs3.run("keys", "-remove", MixedCluster.KEY));
     for (AgentPeer peer : List.of(theirs1, ours3)) {
       untilGossipReachedAll(

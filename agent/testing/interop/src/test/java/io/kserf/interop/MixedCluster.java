@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * The members of one test, which are all stopped afterwards. The test fails if a member logs an
- * unexpected warning or error, other than that a member is unreachable or slow. If the test fails,
- * all logs are printed.
+ * unexpected warning or error that shows a fault; see {@link LogLines}. If the test fails, all logs
+ * are printed.
  */
 final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   static final String KEY = "JSLwTNLLnJJNo3ZF1kwGxqEj63v+Myd0lLS0X/u80lM=";
@@ -44,25 +44,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   /** Long enough for several queries with increasing timeouts. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  private static final Pattern COMPLAINT = Pattern.compile("\\[(WARN|ERR)]");
-
   private static final Pattern CONFLICT = Pattern.compile("(?i)conflict");
-
-  // Messages that members log about an unreachable member, or about each other on a busy machine.
-  private static final Pattern AWAY_OR_LATE =
-      Pattern.compile(
-          "refused|reset|broken pipe|EOF|[Tt]imeout|timed out|deadline"
-              + "|Failed fallback TCP ping|over TCP but UDP probes failed"
-              + "|Refuting a (suspect|dead) message|reply for non-running query"
-              + "|agent: (error joining|Script .* slow)");
-
-  // Messages that an agent may log about itself: that it left or stopped as requested, that it
-  // closed its own socket, or that a client disconnected, possibly in the middle of a stream.
-  private static final Pattern ABOUT_ITSELF =
-      Pattern.compile(
-          "agent: Serf shutdown detected, quitting|serf: Shutdown without a Leave"
-              + "|use of closed network connection"
-              + "|agent\\.ipc: (Failed to stream|failed to decode request header)");
 
   private static final AtomicInteger CLUSTERS = new AtomicInteger();
 
@@ -166,6 +148,11 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     expected.add(Pattern.compile(regex));
   }
 
+  /** On a busy machine, a message may still be in flight when its key is removed. */
+  void expectMessagesWithARemovedKey() {
+    expectComplaint("installed keys could decrypt the message");
+  }
+
   /** Waits until {@code observer} sees {@code other} in that status, "" if not at all. */
   static void awaitStatus(Peer observer, Peer other, String status) {
     awaitStatuses(observer, List.of(other), status);
@@ -255,8 +242,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   private List<String> complaints() {
     return peers.stream()
         .flatMap(peer -> peer.log().stream().map(line -> peer.name() + ": " + line))
-        .filter(line -> COMPLAINT.matcher(line).find())
-        .filter(line -> !AWAY_OR_LATE.matcher(line).find() && !ABOUT_ITSELF.matcher(line).find())
+        .filter(LogLines::showsAFault)
         .filter(line -> expected.stream().noneMatch(pattern -> pattern.matcher(line).find()))
         .toList();
   }

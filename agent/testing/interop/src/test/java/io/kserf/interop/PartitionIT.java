@@ -43,7 +43,6 @@ class PartitionIT {
   @Test
   void halvesThatWereApartFindEachOtherAgain() throws IOException {
     cluster.encryptWith(MixedCluster.KEY);
-    cluster.expectComplaint("no route to host");
     Path settings = cluster.file("settings.json");
     Files.writeString(settings, "{\"reconnect_interval\": \"1s\"}");
     String flag = "-config-file=" + settings.toAbsolutePath();
@@ -84,7 +83,6 @@ class PartitionIT {
   @Test
   void aMemberThatCanSendButNotReceiveIsNamed() {
     cluster.encryptWith(MixedCluster.KEY);
-    cluster.expectComplaint("no route to host");
     AgentPeer serf = agent(Binary.SERF, Side.LEFT);
     AgentPeer kserf = agent(Binary.KSERF, Side.LEFT);
     AgentPeer deaf = agent(Binary.SERF, Side.RIGHT);

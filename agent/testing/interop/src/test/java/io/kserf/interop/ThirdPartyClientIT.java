@@ -96,8 +96,7 @@ class ThirdPartyClientIT {
   private void expectComplaints() {
     // The client tries to use a key that it has removed.
     cluster.expectComplaint("Failed to change primary key: requested key is not in the keyring");
-    // A message was still in flight when its key was removed.
-    cluster.expectComplaint("installed keys could decrypt the message");
+    cluster.expectMessagesWithARemovedKey();
   }
 
   private ObjectNode expected(AgentPeer agent, AgentPeer other, AgentPeer gone) throws IOException {
