@@ -42,13 +42,9 @@
     <module>crds</module>
     <module>operator</module>
     <module>agent/testing/simulation</module>
-    <module>agent/testing/benchmarks</module>
     <module>agent/integrations/discovery</module>
     <module>agent/integrations/stork</module>
     <module>agent/integrations/spring</module>
-    <module>agent/integrations/examples</module>
-    <module>agent/integrations/examples/quarkus</module>
-    <module>agent/integrations/examples/spring</module>
     <module>deploy/local/kubelet</module>
     <module>operator/integration</module>
     <module>agent/testing/interop</module>
@@ -396,6 +392,12 @@
       <properties>
         <excludedGroups/>
       </properties>
+      <modules>
+        <module>agent/testing/benchmarks</module>
+        <module>agent/integrations/examples</module>
+        <module>agent/integrations/examples/quarkus</module>
+        <module>agent/integrations/examples/spring</module>
+      </modules>
     </profile>
     <!-- Reports which code of each module its own tests run, in target/site/jacoco: ./mvnw -Pcoverage verify -->
     <profile>

@@ -49,7 +49,7 @@ def body(result):
 
 
 def refusal(place):
-    client = SerfClient(**place)
+    client = SerfClient(**place, timeout=DEADLINE_SECONDS)
     try:
         return client.connection.auth("wrong").head["Error"]
     finally:

@@ -62,8 +62,7 @@ class RpcClientTest {
               out.write(RpcEncoder.response(call.seq(), error));
             })) {
       RpcClient.connect(agent.options().withAuthKey("s3cret")).close();
-      assertThatThrownBy(
-              () -> RpcClient.connect(agent.options().withAuthKey("wrong")))
+      assertThatThrownBy(() -> RpcClient.connect(agent.options().withAuthKey("wrong")))
           .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isTrue())
           .hasMessage("Invalid authentication token");
     }

@@ -57,8 +57,7 @@ class TlsRpcTest {
   @Test
   void callsAreMadeOverTls() throws IOException {
     try (var agent = agent(authority.issue("127.0.0.1"));
-        var client =
-            RpcClient.connect(agent.options().withTls(trusting(authority)))) {
+        var client = RpcClient.connect(agent.options().withTls(trusting(authority)))) {
       client.forceLeave("gone", false);
     }
   }

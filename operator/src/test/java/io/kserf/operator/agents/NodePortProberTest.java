@@ -32,8 +32,7 @@ class NodePortProberTest {
     a.reaches("b", "c", "d");
     b.reaches("a", "c", "d");
     cluster.update(List.of(a.agent(), b.agent()), Map.of(), FakeAgent.credentials("t"));
-    await()
-        .until(() -> cluster.reports().stream().allMatch(of -> of.viewIfAsked().isPresent()));
+    await().until(() -> cluster.reports().stream().allMatch(of -> of.viewIfAsked().isPresent()));
   }
 
   @AfterEach

@@ -391,8 +391,7 @@ class RpcServerTest {
     Path config = Files.writeString(directory.resolve("c.json"), "{\"rpc_auth\": \"right\"}");
     served = ServedAgent.start("one", "-config-file=" + config);
     client = RpcClient.connect(served.options().withAuthKey("right"));
-    assertThatThrownBy(
-            () -> RpcClient.connect(served.options().withAuthKey("wrong")))
+    assertThatThrownBy(() -> RpcClient.connect(served.options().withAuthKey("wrong")))
         .hasMessageContaining("Invalid authentication token");
     var authenticator = new RpcAuthenticator("right", "", true);
     authenticator.handshake(1);

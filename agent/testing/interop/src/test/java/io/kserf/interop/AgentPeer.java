@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static io.kserf.interop.MixedCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -22,7 +23,6 @@ final class AgentPeer implements Peer {
   /** On a busy machine, a broadcast may take longer than the default 5 s. */
   static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final AgentIdentity identity;

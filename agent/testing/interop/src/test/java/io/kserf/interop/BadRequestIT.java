@@ -3,6 +3,7 @@ package io.kserf.interop;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Patience;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -21,8 +22,6 @@ import org.msgpack.core.MessageUnpacker;
 /** Checks that both kinds of agent respond the same way to invalid bytes on the RPC port. */
 @Tag("full")
 class BadRequestIT {
-  private static final int DEADLINE_MILLIS = 60_000;
-
   private static final String HANDSHAKE = request(0, "handshake", "Version", "1");
 
   /** This request follows each case. The agent answers it unless it has closed the connection. */
@@ -104,7 +103,7 @@ class BadRequestIT {
   private static List<String> answers(AgentPeer agent, Case bad) throws IOException {
     String[] place = agent.identity().hostAddress().rpcAddress().split(":");
     try (var socket = new Socket(place[0], Integer.parseInt(place[1]))) {
-      socket.setSoTimeout(DEADLINE_MILLIS);
+      socket.setSoTimeout((int) Patience.DEADLINE.toMillis());
       socket.getOutputStream().write(HexFormat.of().parseHex(bad.hex() + LAST));
       return answers(socket.getInputStream());
     }

@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kserf.app.KserfWithoutAProcess;
@@ -10,7 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ public enum Binary {
   KSERF;
 
   private static final String NAMED = System.getProperty("kserf.binary", "");
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
 
   /** HashiCorp's oldest version that is available here. */
   static Binary oldestSerf() {

@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Binary.class)
 @Tag("full")
 class DoctorIT {
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final String OTHER_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
 
   @RegisterExtension final Hosts hosts = new Hosts();

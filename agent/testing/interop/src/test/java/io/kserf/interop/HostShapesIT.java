@@ -4,7 +4,7 @@ import static io.kserf.interop.MixedCluster.awaitAllAlive;
 import static io.kserf.interop.MixedCluster.awaitLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.kserf.binaries.Patience;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,7 +103,7 @@ class HostShapesIT {
 
     var sent =
         CommandRun.run(
-            Duration.ofSeconds(60),
+            Patience.DEADLINE,
             Stream.concat(
                     hostAddress.commandPrefix().stream(),
                     Stream.of("awk", "/^Udp: [0-9]/ { print $5 }", "/proc/net/snmp"))

@@ -22,9 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Order(1)
 @Tag("full")
 class MetricsIT {
-  /** Queues are measured every 30 s. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(75);
-
   /** Go runtime metrics, and metrics that depend on an agent's current health. */
   private static final Pattern BY_CHANCE =
       Pattern.compile(".*\\.(runtime\\..*|memberlist\\.(degraded\\..*|health\\.score))");
@@ -75,8 +72,8 @@ class MetricsIT {
       awaitAllAlive(theirs, ours, third);
       causeWhatIsCounted(theirs, ours, third);
 
+      // Queues are measured every 30 s.
       await("the same names")
-          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(comparable(atOurs, "ours"))
@@ -121,7 +118,6 @@ class MetricsIT {
   /** The first line of this kind, with every number replaced. */
   private static String dumped(AgentPeer agent, Pattern kind) {
     await("the dump of " + agent.name())
-        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .until(
             () -> {

@@ -3,6 +3,7 @@ package io.kserf.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -33,10 +34,10 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   static final String KEY = "JSLwTNLLnJJNo3ZF1kwGxqEj63v+Myd0lLS0X/u80lM=";
 
   /**
-   * Updates that gossip misses arrive by push/pull, which the "local" profile runs every 15 s after
-   * a random initial delay.
+   * Long enough for the periodic repairs: push/pull delivers what gossip has missed, at first after
+   * up to 60 s in the "lan" profile. Agents reconnect every 30 s, and poll by mDNS every 60 s.
    */
-  static final Duration SOON = Duration.ofSeconds(45);
+  static final Duration SOON = Patience.DEADLINE;
 
   static final Duration SHORTEST_QUERY = Duration.ofSeconds(2);
   private static final Duration LONGEST_QUERY = Duration.ofSeconds(30);

@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,7 +17,6 @@ import java.util.List;
  * and its last process has exited.
  */
 public final class Namespace implements AutoCloseable {
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final List<String> AS_ROOT = List.of("unshare", "-n");
   private static final List<String> AS_USER = List.of("unshare", "-rn");
 

@@ -1,11 +1,11 @@
 package io.kserf.interop;
 
-import static io.kserf.interop.MixedCluster.SOON;
 import static io.kserf.interop.MixedCluster.awaitAllAlive;
 import static io.kserf.interop.MixedCluster.awaitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +17,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("full")
 class ProfilesIT {
+  /** Shorter than the interval of push/pull, so only gossip can deliver an event in this time. */
+  private static final Duration BY_GOSSIP = Duration.ofSeconds(45);
+
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 
   private AgentPeer theirs;
@@ -38,7 +41,7 @@ class ProfilesIT {
     theirs.userEvent("deploy", "theirs");
     for (Peer peer : List.of(theirs, ours, third)) {
       await("the events at " + peer.name())
-          .atMost(SOON)
+          .atMost(BY_GOSSIP)
           .untilAsserted(
               () ->
                   assertThat(peer.userEvents())

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both agents refuse the same configurations with the same messages, after the same warnings. */
-@Timeout(60)
+@Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD)
 class SameRefusalsIT {
   /** Some cases bind before they fail, so a concurrent build needs a different address. */

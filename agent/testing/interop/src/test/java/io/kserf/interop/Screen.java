@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,8 +13,6 @@ import java.util.function.Predicate;
 
 /** A terminal with a shell, provided by a private tmux server. */
 final class Screen implements AutoCloseable {
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
-
   private final Path socket;
 
   /**

@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import static io.kserf.binaries.Patience.DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,8 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks what an agent sends to syslog, with {@code /dev} replaced by a test directory. */
 @Tag("full")
 class SyslogIT {
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
-
   private static final String DAEMON =
       """
       import socket, sys

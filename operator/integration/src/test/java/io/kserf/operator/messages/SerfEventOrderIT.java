@@ -166,9 +166,7 @@ class SerfEventOrderIT {
             .genericKubernetesResources("kserf.io/v1alpha1", kind)
             .inNamespace(fixture.namespace)
             .withName(name);
-    var object =
-        await()
-            .until(resource::get, it -> !it.getMetadata().getAnnotations().isEmpty());
+    var object = await().until(resource::get, it -> !it.getMetadata().getAnnotations().isEmpty());
     object.getAdditionalProperties().remove("status");
     object.setMetadata(
         new ObjectMetaBuilder()

@@ -194,9 +194,7 @@ class OperatorWritesIT {
       assertThat(create.apply("")).isNotNull();
 
       grant.accept("pods");
-      await()
-          .ignoreExceptions()
-          .until(() -> create.apply(template) != null);
+      await().ignoreExceptions().until(() -> create.apply(template) != null);
     }
   }
 
