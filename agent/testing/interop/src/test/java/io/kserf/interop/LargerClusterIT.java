@@ -9,6 +9,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.core.ThrowingRunnable;
@@ -62,7 +64,11 @@ class LargerClusterIT {
   }
 
   private AgentPeer agent(String name, Binary kind) {
-    return cluster.agent(name, kind, Binary.SERF, "-snapshot=" + cluster.file(name + ".snapshot"));
+    return cluster.agent(name, kind, Binary.SERF, "-snapshot=" + snapshot(name));
+  }
+
+  private Path snapshot(String name) {
+    return cluster.file(name + ".snapshot");
   }
 
   @Test
@@ -119,27 +125,38 @@ class LargerClusterIT {
         answers -> assertThat(answers).containsOnlyKeys(members));
   }
 
-  /** Consecutive steps go through different kinds of agent. */
+  /**
+   * Consecutive steps go through different kinds of agent. A command also succeeds without a member
+   * that is briefly considered failed, so each step checks that it has reached all six.
+   */
   private void keysAreExchanged() {
-    untilGossipReachedAll(() -> theirs2.run("keys", "-install", FRESH_KEY));
     untilGossipReachedAll(
-        () ->
-            assertThat(ours1.run("keys", "-list").lines())
-                .contains(MixedCluster.KEY + "  [6/6]", FRESH_KEY + " ".repeat(22) + "[6/6]"));
-    untilGossipReachedAll(() -> ours2.run("keys", "-use", FRESH_KEY));
+        () -> {
+          theirs2.run("keys", "-install", FRESH_KEY);
+          assertThat(ours1.run("keys", "-list").lines())
+              .contains(MixedCluster.KEY + "  [6/6]", FRESH_KEY + " ".repeat(22) + "[6/6]");
+        });
+    untilGossipReachedAll(
+        () -> {
+          ours2.run("keys", "-use", FRESH_KEY);
+          for (AgentPeer peer : all) {
+            assertThat(peer.log()).anyMatch(line -> line.contains("Received use-key query"));
+          }
+        });
     cluster.expectMessagesWithARemovedKey();
-    untilGossipReachedAll(() -> theirs3.run("keys", "-remove", MixedCluster.KEY));
-    for (AgentPeer peer : List.of(theirs1, ours3)) {
-      untilGossipReachedAll(
-          () ->
-              assertThat(peer.run("keys", "-list")).endsWith("...\n\n" + FRESH_KEY + "  [6/6]\n"));
-    }
+    untilGossipReachedAll(
+        () -> {
+          theirs3.run("keys", "-remove", MixedCluster.KEY);
+          for (AgentPeer peer : List.of(theirs1, ours3)) {
+            assertThat(peer.run("keys", "-list")).endsWith("...\n\n" + FRESH_KEY + "  [6/6]\n");
+          }
+        });
   }
 
   /**
-   * Repeats the command, as a user would, when a query did not reach all members. With Serf's
-   * settings each member sends it to four of the five others, so one query in a few hundred misses
-   * a member.
+   * Repeats the command, as a user would, when its message did not reach all members. With Serf's
+   * settings each member sends it to four of the five others, so one message in a few hundred
+   * misses a member. Push/pull repairs neither a query nor a prune.
    */
   private static void untilGossipReachedAll(ThrowingRunnable question) {
     await().atMost(SOON).untilAsserted(question);
@@ -155,6 +172,12 @@ class LargerClusterIT {
   }
 
   private void killedAndStoppedMembersComeBack() {
+    // Kserf writes its snapshot in the background.
+    await("a seed in the snapshot of ours-3")
+        .until(
+            () ->
+                BackgroundProcess.lines(snapshot("ours-3"))
+                    .contains("alive: theirs-1 " + theirs1.address()));
     ours3.kill();
     theirs2.kill();
     theirs3.signal("TERM");
@@ -179,16 +202,28 @@ class LargerClusterIT {
     AgentPeer ourTwin = cluster.agent("theirs-1", Binary.KSERF, Binary.SERF);
     AgentPeer theirTwin = cluster.agent("ours-1", Binary.SERF, Binary.SERF);
 
-    ourTwin.join(theirs2);
-    theirTwin.join(ours2);
+    joinAsTwin(ourTwin, theirs2);
+    joinAsTwin(theirTwin, ours2);
 
     assertThat(ourTwin.awaitEnd()).isZero();
     assertThat(theirTwin.awaitEnd()).isZero();
     awaitAllAlive(all);
     for (AgentPeer observer : all) {
-      assertThat(observer.sees(ours1).orElseThrow().address()).isEqualTo(ours1.address());
-      assertThat(observer.sees(theirs1).orElseThrow().address()).isEqualTo(theirs1.address());
+      for (AgentPeer original : List.of(ours1, theirs1)) {
+        await("the address of %s at %s".formatted(original.name(), observer.name()))
+            .pollDelay(Duration.ZERO)
+            .untilAsserted(
+                () ->
+                    assertThat(observer.sees(original).orElseThrow().address())
+                        .isEqualTo(original.address()));
+      }
     }
+  }
+
+  /** On a busy machine, the twin may lose the vote and exit before it answers the command. */
+  private static void joinAsTwin(AgentPeer twin, AgentPeer seed) {
+    await("a join through " + seed.name())
+        .until(() -> twin.tryRun("join", seed.address()).exitCode() == 0 || !twin.isRunning());
   }
 
   private void membersThatLeaveAreLeftAndPrunedMembersAreForgotten() {
@@ -198,9 +233,18 @@ class LargerClusterIT {
     awaitStatusAtOthers("left", ours2, theirs2);
     awaitStatusAtOthers("failed", ours3);
 
-    theirs1.run("force-leave", "-prune", "ours-3");
-    ours1.run("force-leave", "-prune", "theirs-2");
-    awaitStatusAtOthers("", ours3, theirs2);
+    prune(theirs1, ours3);
+    prune(ours1, theirs2);
+  }
+
+  private void prune(AgentPeer asking, AgentPeer member) {
+    untilGossipReachedAll(
+        () -> {
+          asking.run("force-leave", "-prune", member.name());
+          for (AgentPeer observer : List.of(theirs1, theirs3, ours1)) {
+            assertThat(observer.sees(member)).as("at %s", observer.name()).isEmpty();
+          }
+        });
   }
 
   private void awaitStatusAtOthers(String status, AgentPeer... members) {
