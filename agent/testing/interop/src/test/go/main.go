@@ -54,10 +54,17 @@ func gossip(name, address, other string, overloaded bool) {
 	config := memberlist.DefaultLANConfig()
 	config.Name, config.BindAddr, config.AdvertiseAddr = name, address, address
 	config.PushPullInterval = 0
+	config.GossipToTheDeadTime = time.Hour // Failed members stay in the list for this long.
 	if overloaded {
 		config.HandoffQueueDepth, config.ProbeInterval = 0, 0
 	}
-	must(must(memberlist.Create(config)).Join([]string{other}))
+	member := must(memberlist.Create(config))
+	must(member.Join([]string{other}))
+	// An overloaded member never hears that it is suspect after a late ack, so it refutes in advance.
+	for overloaded {
+		time.Sleep(time.Second)
+		_ = member.UpdateNode(time.Second)
+	}
 	select {}
 }
 

@@ -130,18 +130,17 @@ class DoctorIT {
                 .formatted(keyring.toAbsolutePath()));
 
     // This runs in a separate process, because the test's JVM contains members of other tests.
-    CommandRun.Result result =
-        doctor(
-            agent.identity().hostAddress(),
-            "-rpc-addr=" + agent.identity().hostAddress().rpcAddress(),
-            "-config-file=" + config.toAbsolutePath());
-
-    assertThat(result.output())
-        .contains("ok    configuration: ", " keyring file: ")
-        .contains("ok    rpc: the agent 'web1' responds", "ok    encryption: ")
-        .contains("ok    port 7946/tcp: ", "ok    port 7946/udp: ")
-        .contains("warn  members: alone");
-    assertThat(result.exitCode()).isZero();
+    HostAddress host = agent.identity().hostAddress();
+    String rpc = "-rpc-addr=" + host.rpcAddress();
+    awaitSuccess(
+        () -> doctor(host, rpc, "-config-file=" + config.toAbsolutePath()),
+        "ok    configuration: ",
+        " keyring file: ",
+        "ok    rpc: the agent 'web1' responds",
+        "ok    encryption: ",
+        "ok    port 7946/tcp: ",
+        "ok    port 7946/udp: ",
+        "warn  members: alone");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.kserf.interop;
 
 import static io.kserf.interop.MixedCluster.awaitAllAlive;
+import static io.kserf.interop.MixedCluster.awaitAnswers;
 import static io.kserf.interop.MixedCluster.awaitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -85,9 +86,13 @@ class MetricsIT {
   private void causeWhatIsCounted(AgentPeer theirs, AgentPeer ours, LibraryPeer third) {
     for (AgentPeer agent : List.of(theirs, ours)) {
       agent.userEvent("ev:x y", "1");
-      agent.ask(MixedCluster.SHORTEST_QUERY);
+      awaitAnswers(agent::ask, answers -> assertThat(answers).isNotEmpty());
     }
     third.setTag("new", "tag");
+    for (AgentPeer agent : List.of(theirs, ours)) {
+      await("the tag at " + agent.name())
+          .until(() -> agent.sees(third).orElseThrow().tags().containsKey("new"));
+    }
     cluster.expectComplaint("third");
     third.kill();
     awaitStatus(theirs, third, "failed");

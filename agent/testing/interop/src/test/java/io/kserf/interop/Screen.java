@@ -61,6 +61,13 @@ final class Screen implements AutoCloseable {
     return text();
   }
 
+  /** Waits until a program has printed this text, which may have scrolled off the screen. */
+  void awaitOutput(String text) {
+    await(text + " in the terminal")
+        .untilAsserted(
+            () -> assertThat(tmux("capture-pane", "-p", "-J", "-S", "-")).contains(text));
+  }
+
   /** Whether echo and line editing are on, and the cursor is visible. */
   boolean isClean() {
     type("clear; stty -a");

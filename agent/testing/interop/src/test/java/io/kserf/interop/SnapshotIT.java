@@ -33,6 +33,8 @@ class SnapshotIT {
 
   @BeforeEach
   void startAClusterOfTwo() {
+    // In "local", the seed would abandon the successor's only attempt to join after one second.
+    cluster.inProfile("lan");
     snapshot = cluster.file("snapshot");
     seed = cluster.theirs("the seed");
     member = cluster.agent("the member", succession.writer(), Binary.SERF, "-snapshot=" + snapshot);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,6 +36,12 @@ class SpectateIT {
       "\u0083\u00a2ID\u00a11\u00a1n\u00a6deploy\u00a1p\u00a2v2";
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
+
+  /** In "local", an agent would abandon a spectator's request after one second. */
+  @BeforeEach
+  void useLongerTimeouts() {
+    cluster.inProfile("lan");
+  }
 
   private AgentPeer member(Binary kind, int port, String name, String... tags) {
     HostAddress next = cluster.nextAddress(List.of());
@@ -83,6 +90,8 @@ class SpectateIT {
       value = Binary.class,
       names = {"SERF", "SERF_0_9"})
   void membersOfConsulAreListedAndNoticeNothing(Binary kind) {
+    // The log must stay empty, so probes get five seconds.
+    cluster.inProfile("wan");
     AgentPeer server = consulServer(kind, "s1");
     AgentPeer client = consulClient(kind, "c1");
     client.join(server);

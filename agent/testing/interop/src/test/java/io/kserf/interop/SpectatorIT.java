@@ -28,6 +28,8 @@ class SpectatorIT {
   @Test
   void membersAndEventsAreSeenWithTheKeyOnly() {
     cluster.encryptWith(MixedCluster.KEY);
+    // In "local", a short pause would add a failure to the events, or end the spectator's request.
+    cluster.inProfile("lan");
     AgentPeer a = cluster.theirs("a");
     AgentPeer b = cluster.theirs("b");
     AgentPeer c = cluster.theirs("c");

@@ -58,12 +58,12 @@ class TerminalIT {
   @EnumSource(names = {"SERF", "KSERF"})
   void monitorShowsTheLogAndEventsUntilItIsInterrupted(Binary program) {
     type(program, "monitor");
-    screen.awaitText("the log so far", text -> text.contains("EventMemberJoin: web1"));
+    screen.awaitOutput("EventMemberJoin: web1");
 
     other.join(agent);
-    screen.awaitText("the join", text -> text.contains("EventMemberJoin: web2"));
+    screen.awaitOutput("EventMemberJoin: web2");
     other.userEvent("deploy", "v2");
-    screen.awaitText("the event", text -> text.contains("Name: \"deploy\""));
+    screen.awaitOutput("Name: \"deploy\"");
 
     screen.interrupt();
     assertEndsClean(0);
@@ -73,7 +73,7 @@ class TerminalIT {
   @EnumSource(names = {"SERF", "KSERF"})
   void monitorFailsWhenTheAgentGoesAway(Binary program) {
     type(program, "monitor");
-    screen.awaitText("the log so far", text -> text.contains("EventMemberJoin: web1"));
+    screen.awaitOutput("EventMemberJoin: web1");
 
     agent.kill();
 

@@ -1,6 +1,6 @@
 package io.kserf.interop;
 
-import static io.kserf.interop.MixedCluster.awaitStatuses;
+import static io.kserf.interop.MixedCluster.awaitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,9 +56,11 @@ class ThirdPartyClientIT {
     expectComplaints();
     AgentPeer other = cluster.theirs("web2");
     AgentPeer gone = cluster.theirs("gone");
-    AgentPeer agent = cluster.agent("web1", binary, Binary.SERF, flags(other));
     gone.join(other);
-    awaitStatuses(other, List.of(gone, agent), "alive");
+    awaitStatus(other, gone, "alive");
+    // The agent joins last, so that it knows the other member before that is killed.
+    AgentPeer agent = cluster.agent("web1", binary, Binary.SERF, flags(other));
+    awaitStatus(other, agent, "alive");
     gone.kill();
 
     var command = new ArrayList<>(program);

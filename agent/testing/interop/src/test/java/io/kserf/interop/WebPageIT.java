@@ -48,18 +48,21 @@ class WebPageIT {
   @EnumSource
   void changesOfKeysAreInTheTimeline(Binary kind) {
     cluster.encryptWith(MixedCluster.KEY);
+    // Key commands wait longest in this profile. A repeated command would be in the timeline twice.
+    cluster.inProfile("wan");
     AgentPeer agent = cluster.agent("agent", kind, kind);
     agent.run("keys", "-install", NEW_KEY);
     var page = new ClusterFeed();
     try (var _ = follow(agent, page)) {
-      assertThat(queries(page)).containsExactly("_serf_install-key");
+      awaitQueries(page, "_serf_install-key");
       agent.run("keys", "-use", NEW_KEY);
-      await()
-          .atMost(MixedCluster.SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(queries(page)).containsExactly("_serf_install-key", "_serf_use-key"));
+      awaitQueries(page, "_serf_install-key", "_serf_use-key");
     }
+  }
+
+  private static void awaitQueries(ClusterFeed page, String... names) {
+    await("the queries in the timeline")
+        .untilAsserted(() -> assertThat(queries(page)).isEqualTo(List.of(names)));
   }
 
   private static AgentFollower follow(AgentPeer agent, ClusterFeed page) {
