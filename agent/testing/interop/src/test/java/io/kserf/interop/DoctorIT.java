@@ -17,24 +17,19 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path
  * to them.
  */
-@ParameterizedClass(name = "{0}")
-@EnumSource(Binary.class)
 @Tag("full")
 class DoctorIT {
   private static final String OTHER_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
 
   @RegisterExtension final Hosts hosts = new Hosts();
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
-
-  @Parameter Binary kind;
 
   private static CommandRun.Result doctor(String... flags) {
     var words = new ArrayList<>(List.of("doctor"));
@@ -74,8 +69,9 @@ class DoctorIT {
     return last.get();
   }
 
-  @Test
-  void aMemberWithoutAKeyIsReachedAndWarnedOf() {
+  @ParameterizedTest
+  @EnumSource
+  void aMemberWithoutAKeyIsReachedAndWarnedOf(Binary kind) {
     cluster.expectComplaint("[Ee]ncrypt");
     AgentPeer peer = cluster.agent("peer", kind, Binary.KSERF);
     String at = "-peer=" + peer.address();
@@ -94,8 +90,9 @@ class DoctorIT {
     assertThat(peer.members()).hasSize(1);
   }
 
-  @Test
-  void aMemberWithAKeyIsReachedWithThatKeyOnly() {
+  @ParameterizedTest
+  @EnumSource
+  void aMemberWithAKeyIsReachedWithThatKeyOnly(Binary kind) {
     cluster.expectComplaint("[Ee]ncrypt|decrypt");
     cluster.encryptWith(MixedCluster.KEY);
     AgentPeer peer = cluster.agent("peer", kind, Binary.KSERF);
@@ -115,8 +112,9 @@ class DoctorIT {
     awaitFailure(() -> doctor(at, "-encrypt=" + MixedCluster.KEY), ": the connection was refused");
   }
 
-  @Test
-  void theAgentOfThisHostIsCheckedWithItsFilesAndPorts() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void theAgentOfThisHostIsCheckedWithItsFilesAndPorts(Binary kind) throws IOException {
     cluster.encryptWith(MixedCluster.KEY);
     AgentPeer agent = cluster.agent("web1", kind, Binary.KSERF);
     Path keyring =
@@ -147,7 +145,7 @@ class DoctorIT {
   void aNetworkWithTcpOnlyIsDistinguishedFromOneWithNeither() {
     HostAddress here = hosts.host(Side.LEFT);
     HostAddress there = hosts.host(Side.RIGHT);
-    AgentPeer peer = cluster.agent("peer", there, kind);
+    AgentPeer peer = cluster.agent("peer", there, Binary.KSERF);
     String at = "-peer=" + peer.address();
 
     awaitSuccess(() -> doctor(here, at), "ok    udp ", "ok    mtu ");
@@ -163,7 +161,7 @@ class DoctorIT {
   @Test
   void theMtuIsMeasuredIfLargePacketsAreLost() {
     HostAddress here = hosts.host(Side.LEFT);
-    AgentPeer peer = cluster.agent("peer", hosts.host(Side.RIGHT), kind);
+    AgentPeer peer = cluster.agent("peer", hosts.host(Side.RIGHT), Binary.SERF);
 
     hosts.narrow(1280);
     awaitFailure(

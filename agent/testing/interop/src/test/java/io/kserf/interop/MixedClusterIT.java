@@ -17,9 +17,12 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our library and HashiCorp's agent: each must treat the other like a member of its own kind. */
+/**
+ * Our library and HashiCorp's agent: each must treat the other like a member of its own kind.
+ * {@link LargerClusterIT} covers the current version with encryption.
+ */
 @ParameterizedClass(name = "{0}")
-@EnumSource(SerfVariant.class)
+@EnumSource(value = SerfVariant.class, mode = EnumSource.Mode.EXCLUDE, names = "ENCRYPTED")
 @Tag("full")
 class MixedClusterIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();

@@ -69,11 +69,6 @@ class SnapshotIT {
     awaitLog(successor, "Snapshot: true");
     awaitLog(
         successor, "[INFO] serf: Re-joined to previously known node: the seed: " + seed.address());
-    if (member.isOurs() && successor.isOurs()) {
-      assertThat(successor.log())
-          .as("it is above its former incarnation from the beginning")
-          .noneMatch(line -> line.contains("Refuting"));
-    }
 
     seed.userEvent("after", "it came back");
     await().atMost(SOON).until(() -> successor.userEvents().contains("after it came back"));

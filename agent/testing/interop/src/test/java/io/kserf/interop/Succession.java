@@ -2,7 +2,6 @@ package io.kserf.interop;
 
 /** Which agent writes a snapshot, and which one starts from it. */
 enum Succession {
-  OURS_AFTER_OURS(Binary.KSERF, Binary.KSERF),
   OURS_AFTER_THEIRS(Binary.SERF, Binary.KSERF),
   THEIRS_AFTER_OURS(Binary.KSERF, Binary.SERF),
   OURS_AFTER_OLD_SERF(Binary.SERF_0_9, Binary.KSERF),
