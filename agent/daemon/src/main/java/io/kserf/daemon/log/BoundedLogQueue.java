@@ -14,7 +14,8 @@ import java.util.function.LongFunction;
  * @param <T> a line
  */
 final class BoundedLogQueue<T> implements AutoCloseable {
-  private static final long CLOSE_WAIT_MILLIS = 1_000;
+  /** The last line often says why the agent exits, so a starved writer must have time for it. */
+  private static final long CLOSE_WAIT_MILLIS = 5_000;
 
   /** An empty element marks the end. */
   private final BlockingQueue<Optional<T>> lines;
@@ -65,7 +66,7 @@ final class BoundedLogQueue<T> implements AutoCloseable {
     flush.run();
   }
 
-  /** Waits up to a second for the queued lines to be written. */
+  /** Waits up to five seconds for the queued lines to be written. */
   @Override
   public void close() {
     try {

@@ -93,7 +93,7 @@ public final class ConsoleLog implements AutoCloseable {
         : INDENT + "(" + text + ")";
   }
 
-  /** Waits up to a second for the queued lines to be written. */
+  /** Waits up to five seconds for the queued lines to be written. */
   @Override
   public void close() {
     lines.close();

@@ -56,7 +56,7 @@ public final class SyslogWriter implements AutoCloseable {
     };
   }
 
-  /** Waits up to a second for the queued lines to be written. */
+  /** Waits up to five seconds for the queued lines to be written. */
   @Override
   public void close() {
     lines.close();

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class RpcSession implements AutoCloseable {
   private static final int MAX_STREAMS = 64;
   static final int MAX_QUERIES = 1024;
-  private static final Duration LEAVE_ANSWER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration LEAVE_ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
   private final Agent agent;
   private final LogWriter log;

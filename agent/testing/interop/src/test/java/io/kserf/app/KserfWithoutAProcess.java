@@ -1,11 +1,8 @@
 package io.kserf.app;
 
-import static org.awaitility.Awaitility.await;
-
 import io.kserf.cli.CommandsWithoutAProcess;
 import io.kserf.daemon.AgentMain;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -25,20 +22,8 @@ public final class KserfWithoutAProcess {
    */
   public static int run(
       List<String> words, Map<String, String> environment, PrintStream out, PrintStream err) {
-    if (!Kserf.runsAgent(words)) {
-      return CommandsWithoutAProcess.run(words, environment, out, err);
-    }
-    int exitCode = AgentMain.run(words.subList(1, words.size()), out, err);
-    awaitConsoleWriter();
-    return exitCode;
-  }
-
-  /** An agent waits only one second for its last lines, and a busy machine may need longer. */
-  private static void awaitConsoleWriter() {
-    for (Thread thread : Thread.getAllStackTraces().keySet()) {
-      if (thread.getName().equals("kserf-console")) {
-        await("the agent's last lines").pollDelay(Duration.ZERO).until(() -> !thread.isAlive());
-      }
-    }
+    return Kserf.runsAgent(words)
+        ? AgentMain.run(words.subList(1, words.size()), out, err)
+        : CommandsWithoutAProcess.run(words, environment, out, err);
   }
 }
