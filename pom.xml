@@ -87,6 +87,11 @@
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
       --sun-misc-unsafe-memory-access=allow
     </test.jvm.options>
+    <!-- Tests in virtual time need the C2 compiler. With less inlining it compiles in a third of the time. -->
+    <test.virtual-time.options>
+      -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
+      -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
+    </test.virtual-time.options>
     <!-- Agents that tests start are short-lived too, so they compile less. agent/bin/kserf-bench clears this property. -->
     <test.agent.options>-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining</test.agent.options>
 

@@ -15,6 +15,11 @@
   <properties>
     <!-- How many integration tests run at a time for each CPU. They wait for servers most of the time. -->
     <it.tests-per-cpu>3</it.tests-per-cpu>
+    <!-- The healing simulator runs in this module. -->
+    <test.jvm.options>
+      ${test.virtual-time.options} -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      --sun-misc-unsafe-memory-access=allow
+    </test.jvm.options>
   </properties>
 
   <dependencies>
@@ -131,7 +136,7 @@
             <KSERF_JAVA_OPTS>${test.agent.options}</KSERF_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
-            <!-- These TLS algorithms are the cheapest with the C1 compiler, which does not use the CPU's instructions for AES and P-256. -->
+            <!-- These TLS algorithms are the cheapest until the C2 compiler uses the CPU's instructions for AES and P-256. -->
             <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
             <jdk.tls.client.cipherSuites>TLS_CHACHA20_POLY1305_SHA256</jdk.tls.client.cipherSuites>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>

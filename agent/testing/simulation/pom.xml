@@ -12,14 +12,6 @@
   <artifactId>kserf-simulation</artifactId>
   <name>Kserf: simulation in virtual time</name>
 
-  <properties>
-    <!-- Tests in virtual time need the C2 compiler. With less inlining it compiles in a third of the time. -->
-    <test.virtual-time.options>
-      -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
-      -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
-    </test.virtual-time.options>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.kserf</groupId>

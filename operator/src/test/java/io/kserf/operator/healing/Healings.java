@@ -2,7 +2,9 @@ package io.kserf.operator.healing;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeSpec;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
@@ -88,17 +90,12 @@ public final class Healings {
         true);
   }
 
+  /** A builder would take a third of the time of the fence's state space exploration. */
   private static Node node(String name) {
-    return new NodeBuilder()
-        .withNewMetadata()
-        .withName(name)
-        .withUid(name)
-        .endMetadata()
-        .withNewSpec()
-        .endSpec()
-        .withNewStatus()
-        .endStatus()
-        .build();
+    var metadata = new ObjectMeta();
+    metadata.setName(name);
+    metadata.setUid(name);
+    return new Node("v1", "Node", metadata, new NodeSpec(), new NodeStatus());
   }
 
   /** A healing that has not started. The UID of its node is the node's name. */

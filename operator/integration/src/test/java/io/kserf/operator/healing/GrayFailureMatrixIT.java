@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Gray failures in virtual time, with the real Serf engine and a policy that also fences, judged by
  * the {@link HealingOracle}. {@code -Dhealing.gray-seeds} sets the number of runs of each case.
  */
-@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+@Execution(ExecutionMode.SAME_THREAD) // Simulations only compute, so they run one at a time.
 class GrayFailureMatrixIT {
   private static final int SEEDS = Integer.getInteger("healing.gray-seeds", 1);
   private static final Duration FAULT_TIME = Duration.ofMinutes(2);
@@ -56,7 +55,6 @@ class GrayFailureMatrixIT {
     "BROKEN_PAIR, 16, BROKEN_PATH",
     "ALL_NODES, 10,"
   })
-  @Execution(ExecutionMode.SAME_THREAD)
   void aFaultIsNamedInTimeAndOnlyADegradedNodeIsEvicted(
       GrayFault fault, int seconds, GrayFailure.@Nullable Kind kind) {
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -92,7 +90,6 @@ class GrayFailureMatrixIT {
         "FLAPPING",
         "REBOOT"
       })
-  @Execution(ExecutionMode.SAME_THREAD)
   void otherFaultsAreNotMistakenForGrayFailures(Fault fault) {
     for (int seed = 1; seed <= SEEDS; seed++) {
       start(seed, POLICY);
@@ -102,7 +99,6 @@ class GrayFailureMatrixIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aChangeOfLeaderIsNoRecovery() {
     assertHealingOutlasts(
         GrayFault.NO_FORWARDING,
@@ -110,7 +106,6 @@ class GrayFailureMatrixIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aWidespreadFailureIsNoRecovery() {
     assertHealingOutlasts(
         GrayFault.PACKET_LOSS,
@@ -118,14 +113,12 @@ class GrayFailureMatrixIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aRestartOfTheObserversIsNoRecovery() {
     assertHealingOutlasts(
         GrayFault.PACKET_LOSS, () -> new FaultInjector(cluster, 1).replaceAgents());
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aNewOperatorFindsADegradedNodeAgainAfterAWidespreadFailure() {
     assertHealingOutlasts(
         GrayFault.NO_FORWARDING,
@@ -143,7 +136,6 @@ class GrayFailureMatrixIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aRecoveryDoesNotCountWhileNoNodeIsInvestigated() {
     start(1, POLICY + "recovery: {stableFor: 20s}");
     var machine = workers(1).getFirst();
@@ -182,7 +174,6 @@ class GrayFailureMatrixIT {
 
   /** The oracle knows no such choice, so this test checks the result itself. */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aPolicyCanHaveAHungKubeletFenced() {
     start(1, POLICY.replace("true", "true, hungKubelet: NodeDown"));
     var machine = workers(1).getFirst();

@@ -6,7 +6,6 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,11 +18,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * HealingOracle}. Each build runs one or two seeds of each {@link Fault}, and a few random
  * combinations. {@code kserf-bench healing-matrix} runs many, and prints a table of the results.
  */
-@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+@Execution(ExecutionMode.SAME_THREAD) // Simulations only compute, so they run one at a time.
 class HealingMatrixIT {
   @ParameterizedTest
   @EnumSource
-  @Execution(ExecutionMode.SAME_THREAD)
   void noFaultBreaksARule(Fault fault) {
     var seeds =
         System.getProperty("healing.seeds") instanceof String range
@@ -76,7 +74,6 @@ class HealingMatrixIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void noCombinationOfFaultsBreaksARule() {
     var seeds = seedsIn(System.getProperty("healing.random-seeds", "1-4"));
     check("Two to four of these faults at random", seeds, HealingScenario::random);
@@ -99,7 +96,6 @@ class HealingMatrixIT {
     "the operator keeps connecting to a node without a member, 3897, REUSED_ADDRESS ETCD_DEGRADED FENCE_STOPPED",
     "a report that a member has left is no sign of life, 7837, LATE_WATCH REUSED_NAME PARTITION SHORT_OUTAGES MAINTENANCE REBOOT_LOOP"
   })
-  @Execution(ExecutionMode.SAME_THREAD)
   void safetyRuleHolds(String rule, long seed, String faults) {
     var scenario =
         HealingScenario.random(seed)

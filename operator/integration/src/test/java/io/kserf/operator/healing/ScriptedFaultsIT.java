@@ -10,13 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs of the simulator of {@link HealingMatrixIT} whose faults need an exact timing. */
-@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+@Execution(ExecutionMode.SAME_THREAD) // Simulations only compute, so they run one at a time.
 class ScriptedFaultsIT {
   private static final Duration WARM_UP = HealingScenario.WARM_UP;
 
@@ -27,7 +26,6 @@ class ScriptedFaultsIT {
 
   /** This run breaks a rule of the oracle if {@code limits.maxFenced} is ignored. */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void onlyOneOfTwoMachinesBehindARestartingSwitchIsTurnedOff() {
     var restart = new HealingScenario.Injection(Fault.SWITCH_RESTART, Duration.ZERO, 2);
 
@@ -38,7 +36,6 @@ class ScriptedFaultsIT {
    * Static pods start without the API server, so only the BMC shows that the machine is on again.
    */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void thePowerStateIsReadAgainBeforeARelease() {
     var world = new World(QUICK_FENCE);
     world.cluster.in(WARM_UP, () -> world.machine.disconnect(Duration.ofMinutes(5)));
@@ -49,7 +46,6 @@ class ScriptedFaultsIT {
 
   /** Without a BMC and without the policy, only the Lease shows that the machine is on again. */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aRenewalOfTheLeaseVoidsTheProofThatAMachineIsOff() {
     var world = new World(MANUAL_FENCE);
     var controlPlane = world.cluster.controlPlane;
@@ -68,7 +64,6 @@ class ScriptedFaultsIT {
    * reconnects.
    */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aProofThatARestoreOfEtcdBringsBackReleasesNothing() {
     var world = new World(MANUAL_FENCE);
     var controlPlane = world.cluster.controlPlane;
@@ -94,7 +89,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theEvidenceIsCheckedAgainAfterTheStartOfAStepWasRecorded() {
     var world = new World();
     var delays = world.cluster.controlPlane.writeDelays;
@@ -108,7 +102,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theDelayStartsAgainAfterAGapInTheObservation() {
     var world = new World();
 
@@ -121,7 +114,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theGateIsCheckedAgainAfterARequestToTurnOffWasRecorded() {
     var world = new World(QUICK_FENCE);
     var controlPlane = world.cluster.controlPlane;
@@ -135,7 +127,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theLeaderDoesNotTurnItsOwnMachineOff() {
     var world = new World(QUICK_FENCE);
     world.runTo(0);
@@ -147,7 +138,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatBootsAfterKubernetesHasGivenUpOnItIsNotEvicted() {
     var world = new World();
     world.runTo(0);
@@ -161,7 +151,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void hungMachinesCountTowardsTheLimitOfANewOperator() {
     var world = new World();
     world.runTo(0);
@@ -177,7 +166,6 @@ class ScriptedFaultsIT {
 
   /** A request that is sent during the outage of the API server would arrive after it. */
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theMarkOfADatabaseNeedsARecentReadOfTheLease() {
     var world = new World();
     var database = world.cluster.controlPlane.podsOn(world.machine).get(1);
@@ -190,7 +178,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatFailsAgainAfterItsHealingIsNotEvictedDuringTheCooldown() {
     var world = new World();
     world.cluster.in(WARM_UP, () -> world.machine.turnOffFor(Duration.ofSeconds(45)));
@@ -203,7 +190,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void briefOutagesOfAMachineWhoseAgentHasCrashedAreNotFlapping() {
     var world = new World();
     world.cluster.in(WARM_UP, world.machine::killAgent);
@@ -217,7 +203,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatFailsAgainBeforeItsMemberIsBackIsFlapping() {
     var world = new World();
     world.cluster.in(WARM_UP, world.machine::turnOff);
@@ -231,7 +216,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aMachineWhoseKubeletStartsLongAfterItsKernelIsNotFlapping() {
     var world = new World();
     var kernel = world.machine.hosts.kernel();
@@ -243,7 +227,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aGapInTheProbesOfADeadMachineIsNotFlapping() {
     var world = new World();
     var cluster = world.cluster;
@@ -265,7 +248,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatShutsDownInOrderLosesItsTrafficInSeconds() {
     var world = new World();
     var off = world.start.plusSeconds(10);
@@ -278,7 +260,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void theLastMachinesToReturnFromAStormAreNotEvicted() {
     var world = new World();
     for (int i = 0; i < 3; i++) {
@@ -295,7 +276,6 @@ class ScriptedFaultsIT {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aHealingRecordsTheLastHeartbeatBeforeTheFailure() {
     var world = new World();
     var healings = world.cluster.controlPlane.healings;

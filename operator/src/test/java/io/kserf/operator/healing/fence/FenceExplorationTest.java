@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each pass, and each request gets any {@link Answer}. Between two passes, either no time passes or
  * an hour, which exceeds every delay. {@link FenceWorld} asserts the safety rules.
  */
+@Order(1)
 class FenceExplorationTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
