@@ -83,10 +83,8 @@ class EncryptedClusterTest {
     assertThat(removed.isSuccess()).isTrue();
     assertThat(file).hasContent("[\n  \"" + OTHER_KEY + "\"\n]");
     assertThat(awaitAnswers(b::listKeys, 2).keys()).isEqualTo(Map.of(OTHER_KEY, 2));
-    await()
-        .during(Duration.ofSeconds(1))
-        .atMost(SOON)
-        .until(() -> Members.member(a, "b").isAlive());
+    b.userEvent("with-the-new-key", new byte[0], false);
+    await().until(() -> members.received(a).contains("user with-the-new-key"));
   }
 
   /**

@@ -41,9 +41,7 @@ class EncryptionOfARunningClusterTest {
     step(cluster, List.of(), false, false);
     assertThat(cluster).noneMatch(Serf::isEncrypted);
 
-    for (Serf member : cluster) {
-      assertThat(members.received(member)).noneMatch(event -> event.startsWith("member-failed"));
-    }
+    assertThat(members.log()).noneMatch(line -> line.contains("Decrypt packet failed"));
     assertThat(members.log()).anyMatch(line -> line.contains("Encryption: keys [sha256:"));
     assertThat(members.log()).noneMatch(line -> line.contains(KEY));
   }
