@@ -33,14 +33,14 @@ set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
 # Kserf's prelude: the build needs a JDK 25, which need not be the default `java` (see agent/bin/java-home).
-# The output of a build with tests is summarized, unless an option already sets the amount of output.
+# The output of a build with tests is summarized, unless an option already controls the output.
 case "$(uname)" in
 CYGWIN* | MINGW*) ;;
 *)
   JAVA_HOME="$("$(dirname "$0")/agent/bin/java-home" --jdk)" || exit 1
   export JAVA_HOME
-  case " $* " in
-  *" -q "* | *" --quiet "* | *" -X "* | *" --debug "*) ;;
+  case " ${MAVEN_ARGS-} $* " in
+  *" -q "* | *" --quiet "* | *" -X "* | *" --debug "* | *" -l "* | *" --log-file"* | *"color="*) ;;
   *" test "* | *" verify "*)
     [ "${KSERF_MAVEN_OUTPUT-}" = plain ] || exec "$(dirname "$0")/.mvn/summarize" "$(dirname "$0")/mvnw" --batch-mode "$@"
     ;;

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -40,9 +40,12 @@ class MainPathIT {
 
   private static Playground playground;
 
-  @BeforeAll
-  static void up() {
-    playground = Playground.startOnThisMachine("main-path");
+  /** Failsafe does not count tests that are skipped in {@code @BeforeAll}. */
+  @BeforeEach
+  void up() {
+    if (playground == null) {
+      playground = Playground.startOnThisMachine("main-path");
+    }
   }
 
   @AfterAll

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,19 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both agents refuse the same configurations with the same messages, after the same warnings. */
-@Timeout(120)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // The first test may have to build serf.
 @Execution(ExecutionMode.SAME_THREAD)
 class SameRefusalsIT {
   /** Some cases bind before they fail, so a concurrent build needs a different address. */
   private static final String IP = ip(ProcessHandle.current().pid());
 
   @TempDir Path folder;
-
-  /** The first use of serf builds it, which must not count towards the timeout of a test. */
-  @BeforeAll
-  static void fetchSerf() {
-    Binary.SERF.orSkip();
-  }
 
   private static String ip(long pid) {
     return "127.98.%d.%d".formatted(pid / 250 % 250, 1 + pid % 250);
