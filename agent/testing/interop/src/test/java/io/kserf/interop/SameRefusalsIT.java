@@ -2,13 +2,14 @@ package io.kserf.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.FetchedBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,13 +18,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both agents refuse the same configurations with the same messages, after the same warnings. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES) // The first test may have to build serf.
+@Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD)
 class SameRefusalsIT {
   /** Some cases bind before they fail, so a concurrent build needs a different address. */
   private static final String IP = ip(ProcessHandle.current().pid());
 
   @TempDir Path folder;
+
+  /** The first use of serf builds it, which must not count towards the timeout of a test. */
+  @BeforeAll
+  static void fetchSerf() {
+    FetchedBinary.SERF.find();
+  }
 
   private static String ip(long pid) {
     return "127.98.%d.%d".formatted(pid / 250 % 250, 1 + pid % 250);
