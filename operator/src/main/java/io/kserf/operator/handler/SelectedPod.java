@@ -5,13 +5,17 @@ import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.kubernetes.ContainerPorts;
+import io.kserf.operator.kubernetes.PodMarks;
 import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.netty.util.NetUtil;
 import java.time.Instant;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param port the port that the SerfHandler calls; empty if the pod has none of that name
  * @param configProblem why a change of the SerfHandler's ConfigMaps does not reach the pod
  * @param readyChangedAt when its condition Ready last changed
+ * @param isMarked whether healing has marked the pod not ready; see {@link #withoutMark}
  * @param isEnding whether it is being deleted, or has finished
  */
 record SelectedPod(
@@ -43,6 +48,7 @@ record SelectedPod(
     Instant createdAt,
     boolean isReady,
     Instant readyChangedAt,
+    boolean isMarked,
     boolean isEnding) {
 
   /** The fields of a pod that {@link #of} reads. */
@@ -60,6 +66,7 @@ record SelectedPod(
                       "status.podIP",
                       "status.conditions.type",
                       "status.conditions.status",
+                      "status.conditions.reason",
                       "status.conditions.lastTransitionTime"),
                   Stream.of(
                           "restartPolicy",
@@ -100,9 +107,44 @@ record SelectedPod(
         createdAt,
         ready.filter(condition -> "True".equals(condition.getStatus())).isPresent(),
         ready.map(PodCondition::getLastTransitionTime).map(Instant::parse).orElse(createdAt),
+        PodMarks.isMarked(pod),
         metadata.getDeletionTimestamp() != null
             || "Succeeded".equals(status.getPhase())
             || "Failed".equals(status.getPhase()));
+  }
+
+  /**
+   * Returns the pod with the readiness that it would have without healing. Events are not replayed,
+   * so a marked pod that was left out would later serve without them.
+   *
+   * <p>Kubernetes itself makes a pod not ready when its node stops being ready, but does not change
+   * a pod that is already marked. A marked pod therefore takes the readiness of its node, so that
+   * new events do not wait for a node that stays down.
+   */
+  SelectedPod withoutMark(Node host) {
+    if (!isMarked) {
+      return this;
+    }
+    var changedAt =
+        host.getStatus().getConditions().stream()
+            .filter(condition -> "Ready".equals(condition.getType()))
+            .findFirst()
+            .map(NodeCondition::getLastTransitionTime)
+            .map(Instant::parse)
+            .orElse(readyChangedAt);
+    return new SelectedPod(
+        namespace,
+        name,
+        uid,
+        node,
+        ip,
+        port,
+        configProblem,
+        createdAt,
+        ClusterNode.isReady(host),
+        changedAt,
+        false,
+        isEnding);
   }
 
   /** An agent refuses all its endpoints if one has an address that it cannot parse. */

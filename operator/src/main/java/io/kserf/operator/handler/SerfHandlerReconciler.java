@@ -19,6 +19,7 @@ import io.kserf.operator.kubernetes.conditions.ProblemException;
 import io.kserf.operator.kubernetes.tenants.TenantController;
 import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.operator.kubernetes.watches.Fields;
+import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import io.kserf.rpc.protocol.HandlerSync;
@@ -43,7 +44,10 @@ import java.util.stream.Stream;
  * not answer, the pods stay registered.
  */
 public final class SerfHandlerReconciler extends TenantController<SerfHandler, SerfHandlerStatus> {
-  /** The SerfCluster, the labels of the namespace and the signing Secret are not watched. */
+  /**
+   * Changes of the SerfCluster, the labels of the namespace, the signing Secret and the Nodes
+   * trigger no reconciliation.
+   */
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private static final Duration RESYNC_WHEN_NOT_READY = Duration.ofSeconds(3);
@@ -64,11 +68,13 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
   private static final int CONCURRENT_REFRESHES = 8;
 
   private final HandlerRegistry registry;
+  private final NodeWatch nodes;
   private final EventRecorder eventRecorder;
   private final Map<ResourceID, Running> running = new ConcurrentHashMap<>();
 
-  public SerfHandlerReconciler(AgentEventSource agents, Environment environment) {
+  public SerfHandlerReconciler(AgentEventSource agents, NodeWatch nodes, Environment environment) {
     super(SerfHandler.class, TenantLimits.HANDLERS, Fields.of("spec", "status"), environment);
+    this.nodes = nodes;
     eventRecorder = new EventRecorder(environment.settings().instance());
     registry = new HandlerRegistry(this, agents, environment.leadership(), clock);
   }
@@ -90,7 +96,7 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
           client);
       var signingKey = signingKey(handler, client);
       var current = run(handler);
-      pods = registry.put(handler, signingKey, current.watches.pods());
+      pods = registry.put(handler, signingKey, withoutMarks(current.watches.pods()));
       nextAnnouncement =
           handler.getSpec().configMaps().isEmpty() ? RESYNC : current.announce(pods, status);
     } catch (ProblemException e) {
@@ -103,6 +109,13 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
     recordNewProblems(handler, updated);
     boolean isReady = updated.condition(Conditions.READY).orElseThrow().isTrue();
     return Collections.min(List.of(nextAnnouncement, isReady ? RESYNC : RESYNC_WHEN_NOT_READY));
+  }
+
+  /** A marked pod whose Node was deleted stays not ready. */
+  private List<SelectedPod> withoutMarks(List<SelectedPod> pods) {
+    return pods.stream()
+        .map(pod -> nodes.get(pod.node()).map(pod::withoutMark).orElse(pod))
+        .toList();
   }
 
   private void recordNewProblems(SerfHandler handler, SerfHandlerStatus updated) {

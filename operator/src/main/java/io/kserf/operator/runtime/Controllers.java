@@ -12,6 +12,7 @@ import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.kubernetes.OperatorSettings;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.tenants.TenantController;
+import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.kserf.operator.messages.SerfEventReconciler;
 import io.kserf.operator.messages.SerfQueryReconciler;
 import io.kserf.operator.service.SerfServiceReconciler;
@@ -51,6 +52,7 @@ public final class Controllers {
       Operator operator,
       OperatorSettings settings,
       AgentEventSource agents,
+      NodeWatch nodes,
       Leadership leadership,
       Clock clock) {
     this.operator = operator;
@@ -63,7 +65,7 @@ public final class Controllers {
     var environment =
         new TenantController.Environment(
             operator.getKubernetesClient(), settings, leadership, metrics, clock);
-    var handlers = new SerfHandlerReconciler(agents, environment);
+    var handlers = new SerfHandlerReconciler(agents, nodes, environment);
     ofTenants =
         List.of(
             handlers,

@@ -124,6 +124,7 @@ class ClusterHandlersTest {
                         EARLIER,
                         true,
                         EARLIER,
+                        false,
                         false))
             .toList();
     var id = new ResourceID("reload", namespace);

@@ -125,6 +125,7 @@ class ConfigAnnouncerTest implements ConfigAnnouncer.Effects, ConfigAnnouncer.Ca
             created,
             true,
             created,
+            false,
             false);
     var handler =
         new Receiver.Handler(new ResourceID("reload", "shop"), "uid", created.toString(), null, "");

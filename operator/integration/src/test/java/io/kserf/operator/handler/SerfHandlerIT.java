@@ -102,6 +102,34 @@ class SerfHandlerIT {
   }
 
   @Test
+  void aPodThatKserfHasMarkedGetsEventsUntilKubernetesReportsItsNodeNotReady() {
+    cluster.cluster(ALLOW_ALL);
+    shop.pod("web-1", node);
+    var marked = shop.pod("web-2", node);
+    shop.setReadyCondition("web-2", "False", "SerfMemberUnreachable");
+    shop.handler("port: http");
+    shop.awaitHandler("AgentsReady");
+
+    event(shop, "v1");
+
+    assertThat(awaitPhase(shop, "v1", MessagePhase.DELIVERED).handlers())
+        .isEqualTo(new HandlerResults(2, 2, 0, "2/2", List.of()));
+
+    // No controller-manager runs here, so web-1 stays ready.
+    cluster.api.kubectl(
+        "patch",
+        "node/" + node,
+        "--subresource=status",
+        "--patch=status: {conditions: [{type: Ready, status: Unknown}]}");
+    shop.awaitReachable(1);
+    event(shop, "v2");
+
+    assertThat(awaitPhase(shop, "v2", MessagePhase.DELIVERED).handlers())
+        .isEqualTo(new HandlerResults(1, 1, 1, "1/1", List.of()));
+    assertThat(marked.payloads()).containsExactly("v1");
+  }
+
+  @Test
   void aMessageOfANamespaceStaysThereAndOneOfTheClusterReachesAllNamespaces() {
     cluster.cluster(ALLOW_ALL);
     var bank = new ReceivingApplication(cluster, "bank");
