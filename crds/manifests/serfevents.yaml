@@ -80,7 +80,8 @@ spec:
                   namespace:
                     description: "The namespace of the SerfCluster. Default: the namespace\
                       \ of this object. A SerfCluster in another namespace must allow\
-                      \ this namespace in its spec.allowedNamespaces."
+                      \ this namespace in its spec.allowedNamespaces or, for a SerfService,\
+                      \ in its spec.allowedServiceNamespaces."
                     maxLength: 63
                     minLength: 1
                     type: "string"

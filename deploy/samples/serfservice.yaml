@@ -1,5 +1,6 @@
 # The members with a tag as the endpoints of Service web, which is created if it does not exist. A failed member is removed about a
 # second after its failure is detected, and members that leave get no new connections.
+# A SerfService in another namespace needs permission in the SerfCluster's spec.allowedServiceNamespaces.
 apiVersion: kserf.io/v1alpha1
 kind: SerfService
 metadata:

@@ -392,10 +392,10 @@ spec:
               allowedNamespaces:
                 default:
                   from: "Same"
-                description: "The namespaces whose SerfHandlers, SerfEvents, SerfQueries\
-                  \ and SerfServices may refer to this SerfCluster. Pods in these\
-                  \ namespaces can learn all members and receive all gossiped events.\
-                  \ The namespace of the SerfCluster is always allowed."
+                description: "The namespaces whose SerfHandlers, SerfEvents and SerfQueries\
+                  \ may refer to this SerfCluster. Pods in these namespaces can learn\
+                  \ all members and receive all gossiped events. The namespace of\
+                  \ the SerfCluster is always allowed."
                 properties:
                   from:
                     default: "Same"
@@ -470,8 +470,94 @@ spec:
                     type: "object"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "allowedNamespaces takes a selector if from is Selector,\
-                    \ and no selector otherwise"
+                - message: "this field takes a selector if from is Selector, and no\
+                    \ selector otherwise"
+                  rule: "(self.from == 'Selector') == has(self.selector)"
+              allowedServiceNamespaces:
+                default:
+                  from: "Same"
+                description: "The namespaces whose SerfServices may refer to this\
+                  \ SerfCluster, regardless of allowedNamespaces. A SerfService can\
+                  \ expose any port of any member, so allow only namespaces that you\
+                  \ would trust to write EndpointSlices. If a namespace is no longer\
+                  \ allowed, its endpoints are removed within about 30 seconds. The\
+                  \ namespace of the SerfCluster is always allowed."
+                properties:
+                  from:
+                    default: "Same"
+                    description: "Same allows only the namespace of the SerfCluster,\
+                      \ All allows every namespace, and Selector also allows the namespaces\
+                      \ that match the selector. Default: Same."
+                    enum:
+                    - "All"
+                    - "Same"
+                    - "Selector"
+                    type: "string"
+                  selector:
+                    description: "Selects namespaces by their labels. The label kubernetes.io/metadata.name\
+                      \ has the name of a namespace."
+                    properties:
+                      matchExpressions:
+                        description: "Further requirements on an object's labels;\
+                          \ all must hold."
+                        items:
+                          properties:
+                            key:
+                              description: "The label's key."
+                              maxLength: 317
+                              minLength: 1
+                              type: "string"
+                            operator:
+                              description: "The operator, as in Kubernetes label selectors."
+                              enum:
+                              - "DoesNotExist"
+                              - "Exists"
+                              - "In"
+                              - "NotIn"
+                              type: "string"
+                            values:
+                              description: "Values for In and NotIn."
+                              items:
+                                maxLength: 63
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                              x-kubernetes-list-type: "atomic"
+                          required:
+                          - "key"
+                          - "operator"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - message: "operators In and NotIn need values, Exists and\
+                              \ DoesNotExist take none"
+                            rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                              \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                              \ == 0"
+                          - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                              \ and values have letters, digits, '-', '_' and '.'"
+                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                              \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
+                        maxItems: 16
+                        type: "array"
+                        x-kubernetes-list-type: "atomic"
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: "string"
+                        description: "Labels that an object must have, with these\
+                          \ values."
+                        maxProperties: 32
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                            \ and values have letters, digits, '-', '_' and '.'"
+                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                            \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
+                    type: "object"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "this field takes a selector if from is Selector, and no\
+                    \ selector otherwise"
                   rule: "(self.from == 'Selector') == has(self.selector)"
               encryption:
                 default:

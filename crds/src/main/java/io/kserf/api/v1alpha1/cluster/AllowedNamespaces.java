@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
     value = "(self.from == 'Selector') == has(self.selector)",
-    message = "allowedNamespaces takes a selector if from is Selector, and no selector otherwise")
+    message = "this field takes a selector if from is Selector, and no selector otherwise")
 public record AllowedNamespaces(
     @JsonPropertyDescription(
             "Same allows only the namespace of the SerfCluster, All allows every namespace, and Selector also allows the namespaces that match the selector. Default: Same.")

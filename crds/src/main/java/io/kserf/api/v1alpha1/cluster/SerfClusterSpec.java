@@ -115,9 +115,13 @@ public record SerfClusterSpec(
         Seeds seeds,
     @JsonPropertyDescription("How the agents run.") @Default("{}") AgentSettings agent,
     @JsonPropertyDescription(
-            "The namespaces whose SerfHandlers, SerfEvents, SerfQueries and SerfServices may refer to this SerfCluster. Pods in these namespaces can learn all members and receive all gossiped events. The namespace of the SerfCluster is always allowed.")
+            "The namespaces whose SerfHandlers, SerfEvents and SerfQueries may refer to this SerfCluster. Pods in these namespaces can learn all members and receive all gossiped events. The namespace of the SerfCluster is always allowed.")
         @Default("{}")
         AllowedNamespaces allowedNamespaces,
+    @JsonPropertyDescription(
+            "The namespaces whose SerfServices may refer to this SerfCluster, regardless of allowedNamespaces. A SerfService can expose any port of any member, so allow only namespaces that you would trust to write EndpointSlices. If a namespace is no longer allowed, its endpoints are removed within about 30 seconds. The namespace of the SerfCluster is always allowed.")
+        @Default("{}")
+        AllowedNamespaces allowedServiceNamespaces,
     @JsonPropertyDescription(
             "If true, the operator does not change the objects of this SerfCluster or the keys"
                 + " and tags of its members, and does not join agents. The agents continue to run,"
@@ -142,6 +146,8 @@ public record SerfClusterSpec(
     seeds = Objects.requireNonNullElse(seeds, Seeds.DEFAULT);
     agent = Objects.requireNonNullElse(agent, AgentSettings.DEFAULT);
     allowedNamespaces = Objects.requireNonNullElse(allowedNamespaces, AllowedNamespaces.SAME);
+    allowedServiceNamespaces =
+        Objects.requireNonNullElse(allowedServiceNamespaces, AllowedNamespaces.SAME);
   }
 
   /** The values of an empty spec. */
@@ -158,6 +164,7 @@ public record SerfClusterSpec(
         Encryption.MANAGED,
         Seeds.DEFAULT,
         AgentSettings.DEFAULT,
+        AllowedNamespaces.SAME,
         AllowedNamespaces.SAME,
         false,
         null);

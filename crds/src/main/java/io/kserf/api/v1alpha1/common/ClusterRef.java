@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ClusterRef(
     @JsonPropertyDescription(
-            "The namespace of the SerfCluster. Default: the namespace of this object. A SerfCluster in another namespace must allow this namespace in its spec.allowedNamespaces.")
+            "The namespace of the SerfCluster. Default: the namespace of this object. A SerfCluster in another namespace must allow this namespace in its spec.allowedNamespaces or, for a SerfService, in its spec.allowedServiceNamespaces.")
         @Size(min = 1, max = 63)
         @ValidationRule(
             value = "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",

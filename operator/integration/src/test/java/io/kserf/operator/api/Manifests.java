@@ -157,6 +157,10 @@ final class Manifests {
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {app: 'a b'}}}} | this label is not valid
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: app, operator: In}]}}} | operators In and NotIn need values
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: 'a b', operator: Exists}]}}} | this label is not valid
+      SerfCluster {allowedServiceNamespaces: {from: Selector}}          | takes a selector if from is Selector
+      SerfCluster {allowedServiceNamespaces: {from: Selector, selector: {matchLabels: {app: 'a b'}}}} | this label is not valid
+      SerfCluster {allowedServiceNamespaces: {from: Selector, selector: {matchExpressions: [{key: app, operator: In}]}}} | operators In and NotIn need values
+      SerfCluster {allowedServiceNamespaces: {from: Selector, selector: {matchExpressions: [{key: 'a b', operator: Exists}]}}} | this label is not valid
       SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchLabels: {app: 'a b'}}} | this label is not valid
       SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchExpressions: [{key: app, operator: In}]}} | operators In and NotIn need values
       SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
@@ -224,6 +228,7 @@ final class Manifests {
       SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
       SerfCluster {profile: Fast, failureTimeout: 2s}
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
+      SerfCluster {allowedServiceNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
       SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, expireAfter: 30s}
       SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, expireAfter: 24h}
       SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}

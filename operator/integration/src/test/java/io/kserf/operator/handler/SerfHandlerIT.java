@@ -165,30 +165,16 @@ class SerfHandlerIT {
     shop.handler("port: http");
     event(shop, "v1");
     shop.create("SerfQuery", "version", "name: version");
-    shop.create("SerfService", "nodes", "ports: [{name: http, port: 80}]");
     assertThat(message(shop.awaitHandler("NamespaceNotAllowed")))
         .contains("spec.allowedNamespaces");
     shop.namespace.awaitEvent("v1", now -> reason(now).equals("NamespaceNotAllowed"));
     shop.namespace.awaitQuery("version", now -> reason(now).equals("NamespaceNotAllowed"));
-    shop.namespace.awaitService("nodes", now -> reason(now).equals("NamespaceNotAllowed"));
     assertThat(pod.requests()).isEmpty();
 
     cluster.api.kubectl("label", "namespace", shop.namespace.namespace, "kserf=allowed");
     awaitPhase(shop, "v1", MessagePhase.DELIVERED);
-    shop.namespace.awaitService("nodes", now -> reason(now).equals("Published"));
 
     cluster.cluster("");
-    shop.namespace.awaitService("nodes", now -> reason(now).equals("NamespaceNotAllowed"));
-    assertThat(
-            cluster
-                .client
-                .discovery()
-                .v1()
-                .endpointSlices()
-                .inNamespace(shop.namespace.namespace)
-                .list()
-                .getItems())
-        .isEmpty();
     await().atMost(SOON).until(() -> podHandlers.size() == 0);
   }
 

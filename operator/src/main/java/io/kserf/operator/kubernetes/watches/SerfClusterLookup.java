@@ -8,6 +8,7 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import io.kserf.api.v1alpha1.service.SerfService;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.conditions.ProblemException;
@@ -24,10 +25,12 @@ public final class SerfClusterLookup {
   private SerfClusterLookup() {}
 
   /**
-   * Reads the SerfCluster that a namespaced resource refers to.
+   * Reads the SerfCluster that a namespaced resource refers to. A SerfService needs a separate
+   * permission, because it can expose any port of a member through EndpointSlices, which Kubernetes
+   * does not let tenants write (CVE-2021-25740).
    *
-   * @throws ProblemException if the SerfCluster does not exist, or if its {@code
-   *     spec.allowedNamespaces} excludes the resource
+   * @throws ProblemException if the SerfCluster does not exist, or does not allow the namespace of
+   *     the resource
    */
   public static SerfCluster require(
       HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
@@ -36,12 +39,15 @@ public final class SerfClusterLookup {
     var cluster =
         find(ref.namespace(), ref.name(), client)
             .orElseThrow(() -> new ProblemException(notFound(ref.namespace(), ref.name())));
-    if (!namespace.equals(ref.namespace())
-        && !isAllowed(namespace, cluster.getSpec().allowedNamespaces(), client)) {
+    var spec = cluster.getSpec();
+    boolean isService = referrer instanceof SerfService;
+    var allowed = isService ? spec.allowedServiceNamespaces() : spec.allowedNamespaces();
+    var setting = isService ? "spec.allowedServiceNamespaces" : "spec.allowedNamespaces";
+    if (!namespace.equals(ref.namespace()) && !isAllowed(namespace, allowed, client)) {
       throw ProblemException.permanent(
           NOT_ALLOWED,
-          "SerfCluster %s does not allow namespace %s: ask its administrator to set spec.allowedNamespaces.from to All or Selector"
-              .formatted(ResourceNames.pathOf(cluster), namespace));
+          "SerfCluster %s does not allow a %s in namespace %s: ask its administrator to allow the namespace in %s"
+              .formatted(ResourceNames.pathOf(cluster), referrer.getKind(), namespace, setting));
     }
     return cluster;
   }

@@ -66,6 +66,7 @@ public final class SampleMembers {
         seeds,
         defaults.agent(),
         AllowedNamespaces.SAME,
+        AllowedNamespaces.SAME,
         false,
         null);
   }
