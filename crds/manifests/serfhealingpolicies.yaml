@@ -1497,6 +1497,8 @@ spec:
                   resetConnections:
                     enabled: false
                     podNetworks: []
+                    sparedPorts:
+                    - 25672
                 description: "How traffic is kept away from a node that is unreachable."
                 properties:
                   markPodsNotReady:
@@ -1534,6 +1536,8 @@ spec:
                     default:
                       enabled: false
                       podNetworks: []
+                      sparedPorts:
+                      - 25672
                     description: "Makes all other nodes route new connections away\
                       \ from the pods of an unreachable node, and reset open TCP connections\
                       \ to those pods once the node is down. The limits do not apply."
@@ -1559,6 +1563,22 @@ spec:
                         x-kubernetes-validations:
                         - message: "podNetworks takes ranges such as 10.244.0.0/16"
                           rule: "self.all(network, isCIDR(network))"
+                      sparedPorts:
+                        default:
+                        - 25672
+                        description: "TCP ports of pods, not of Services. Connections\
+                          \ to these ports are never reset, refused or steered. The\
+                          \ lists of all policies in the same mode that select a node\
+                          \ are combined. Default: [25672], RabbitMQ's port for peers."
+                        items:
+                          format: "int32"
+                          type: "integer"
+                        maxItems: 16
+                        type: "array"
+                        x-kubernetes-list-type: "atomic"
+                        x-kubernetes-validations:
+                        - message: "sparedPorts takes ports from 1 to 65535"
+                          rule: "self.all(port, port >= 1 && port <= 65535)"
                     type: "object"
                 type: "object"
             required:

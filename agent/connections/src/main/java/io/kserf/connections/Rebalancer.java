@@ -49,7 +49,8 @@ final class Rebalancer {
     if (start.isBefore(nextListingAt)) {
       return;
     }
-    var connections = dataPath.unansweredConnections(it -> nodes.stream().anyMatch(it::leadsTo));
+    var connections =
+        dataPath.unansweredConnections(it -> nodes.stream().anyMatch(it::isAffectedByLossOf));
     var end = clock.instant();
     long pause = Duration.between(start, end).toMillis() * PAUSE_FACTOR;
     nextListingAt = end.plusMillis(Math.clamp(pause, INTERVAL.toMillis(), MAX_INTERVAL.toMillis()));

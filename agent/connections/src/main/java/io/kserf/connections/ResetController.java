@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *       {@link Rebalancer}.
  *   <li>Ranges that the operator adds meanwhile get no rule until they have been silent for {@value
  *       #ROUNDS_FOR_NEW_RANGES} rounds. A range that contains another node's address is ignored.
+ *   <li>Connections to a node's spared ports are left alone in every phase.
  *   <li>Nothing is done while more members are lost than alive, because this node may be cut off.
  *       Only members that have a Node count: the member of a deleted Node stays failed for a long
  *       time.
@@ -361,8 +362,7 @@ final class ResetController implements SyncServer.Receiver {
     }
     var connections = connectionsTo(due);
     for (var incident : due) {
-      var own =
-          connections.stream().filter(connection -> connection.leadsTo(incident.node)).toList();
+      var own = connections.stream().filter(it -> it.isAffectedByLossOf(incident.node)).toList();
       boolean resets = incident.phase == Phase.RESETTING;
       boolean isEnforced = incident.node.isEnforced();
       int count = 0;

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 final class KernelScenario {
   private static final int TIMEOUT_MILLIS = 30_000;
   private static final int PORT = 8080;
+  private static final int SPARED_PORT = 25672;
 
   private final String nft;
   private final boolean isIpv6;
@@ -93,7 +94,7 @@ final class KernelScenario {
         """
             .formatted(podService, deadPod, hostService, deadHost, balancedService, livingPod)
             .replace("FAMILY", family));
-    serve();
+    serve(PORT);
     var node =
         new WatchedNode(
             "dead",
@@ -156,9 +157,9 @@ final class KernelScenario {
 
     run(nft, "delete table inet cut");
     for (var socket : spared) {
-      socket.getOutputStream().write(7);
-      assertThat(socket.getInputStream().read()).isEqualTo(7);
+      assertEchoes(socket);
     }
+    checkSparedPorts(netfilter, node, deadPod, hostService);
 
     // A rack of nodes with single pod addresses needs more than the default send buffer, which only
     // real root may exceed.
@@ -173,9 +174,43 @@ final class KernelScenario {
     netfilter.setRules(rack, rack);
   }
 
+  /** The node answers again while its rules still exist, so only a rule can break a connection. */
+  private void checkSparedPorts(
+      Netfilter netfilter, WatchedNode node, String pod, String hostService) throws Exception {
+    var service = address(96, 4);
+    run("ip", "address", "add", service, "dev", "lo");
+    // The Service swaps the two ports, because the pod's port must decide.
+    var rule = "add rule inet proxy out %1$s daddr %2$s tcp dport %3$d dnat %1$s to %4$s:%5$d";
+    var target = isIpv6 ? "[" + pod + "]" : pod;
+    run(nft, rule.formatted(family, service, PORT, target, SPARED_PORT));
+    run(nft, rule.formatted(family, service, SPARED_PORT, target, PORT));
+    serve(SPARED_PORT);
+    netfilter.setRules(List.of(), List.of());
+    var spared =
+        List.of(connect(pod, SPARED_PORT), connect(service), connect(hostService, SPARED_PORT));
+    var doomed = connect(service, SPARED_PORT);
+
+    var ports = IntStream.range(SPARED_PORT, SPARED_PORT + WatchedNode.MAX_SPARED_PORTS);
+    var nodes = List.of(node.sparing(ports.boxed().toList()));
+    netfilter.setRules(nodes, nodes);
+
+    for (var socket : spared) {
+      assertEchoes(socket);
+    }
+    assertEchoes(connect(pod, SPARED_PORT));
+    assertEchoes(connect(service));
+    assertThatThrownBy(() -> assertEchoes(doomed)).hasMessageContaining("reset");
+    assertThatThrownBy(() -> connect(pod)).hasMessageContaining("refused");
+  }
+
+  private static void assertEchoes(Socket socket) throws IOException {
+    socket.getOutputStream().write(7);
+    assertThat(socket.getInputStream().read()).isEqualTo(7);
+  }
+
   /** Starts an echo server on all addresses. */
-  private void serve() throws IOException {
-    var server = new ServerSocket(PORT);
+  private void serve(int port) throws IOException {
+    var server = new ServerSocket(port);
     Thread.ofPlatform()
         .daemon()
         .start(
@@ -195,9 +230,13 @@ final class KernelScenario {
   }
 
   private Socket connect(String ip) throws IOException {
+    return connect(ip, PORT);
+  }
+
+  private Socket connect(String ip, int port) throws IOException {
     var socket = new Socket();
     socket.bind(new InetSocketAddress(address(0, 1), 0));
-    socket.connect(new InetSocketAddress(ip, PORT), TIMEOUT_MILLIS);
+    socket.connect(new InetSocketAddress(ip, port), TIMEOUT_MILLIS);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }

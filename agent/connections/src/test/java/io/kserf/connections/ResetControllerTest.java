@@ -72,7 +72,12 @@ class ResetControllerTest {
                 all.put(
                     node.name(),
                     new WatchedNode(
-                        node.name(), node.probes(), node.pods(), isEnforced, node.isDegraded())));
+                        node.name(),
+                        node.probes(),
+                        node.pods(),
+                        isEnforced,
+                        node.isDegraded(),
+                        node.sparedPorts())));
     return controller.sync(all).resets();
   }
 
@@ -130,6 +135,22 @@ class ResetControllerTest {
     assertThat(kernel.reset).containsExactly(1);
     assertThat(sync(true, NODE)).containsExactly(Map.entry("n2", 1));
     assertThat(sync(true, NODE)).isEmpty();
+  }
+
+  @Test
+  void connectionsToASparedPortAreNeitherResetNorRebalancedNorCounted() {
+    sync(true, NODE.sparing(List.of(25672)));
+    connect(2, POD.withPort(25672), false, false);
+    connect(3, POD.withPort(25672), false, true);
+    connect(4, POD.withPort(25672), true, true);
+    cutPower(2);
+    gossip(2, State.FAILED);
+
+    run(10);
+
+    assertThat(kernel.reset).containsExactly(1);
+    assertThat(kernel.open).extracting(Connection::id).containsExactly(2, 3, 4);
+    assertThat(sync(true, NODE)).containsExactly(Map.entry("n2", 1));
   }
 
   @Test
@@ -399,7 +420,7 @@ class ResetControllerTest {
 
   private static final Address CANARY = Address.parse("10.244.2.9:9");
   private static final WatchedNode DEGRADED =
-      new WatchedNode("n2", List.of(CANARY), NODE.pods(), true, true);
+      new WatchedNode("n2", List.of(CANARY), NODE.pods(), true, true, List.of());
 
   private void degrade(boolean isEnforced) {
     silent.addAll(List.of(CANARY.host(), POD.host()));
@@ -416,6 +437,18 @@ class ResetControllerTest {
       run(0.95);
       assertThat(kernel.open).extracting(Connection::id).containsExactly(1, 2);
     }
+  }
+
+  @Test
+  void connectionsToASparedPortOfADegradedNodeAreNotRebalanced() {
+    degrade(true);
+    sync(true, DEGRADED.sparing(List.of(25672)));
+    connect(2, POD.withPort(25672), true, true);
+    connect(3, POD, true, true);
+
+    run(5);
+
+    assertThat(kernel.rebalanced).containsExactly(3);
   }
 
   @Test

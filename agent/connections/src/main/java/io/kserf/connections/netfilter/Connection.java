@@ -48,4 +48,9 @@ public record Connection(
   public boolean leadsTo(WatchedNode node) {
     return node.hasPod(server) || (isTranslated && node.hasHost(server));
   }
+
+  /** Whether the connection leads to this node, and its server's port is not spared. */
+  public boolean isAffectedByLossOf(WatchedNode node) {
+    return leadsTo(node) && !node.sparedPorts().contains(server.port());
+  }
 }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 /** The packet filter of this node. All methods block, and are called by one thread. */
 public interface DataPath {
   /**
-   * Replaces all rules.
+   * Replaces all rules. No rule applies to a node's spared ports.
    *
    * @param avoided nodes whose pods get no new connections through a Service
    * @param rejected nodes for whose pods every packet is answered with a TCP reset

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * are those of {@code linux/netfilter/nf_tables.h}. Not thread-safe.
  *
  * <pre>
- * meta l4proto tcp ct direction original ct reply ip saddr RANGE, followed by:
+ * meta l4proto tcp ct direction original ct reply ip saddr RANGE
+ * ct reply proto-src != SPARED_PORT (for each), followed by:
  *
  * postrouting:        ct status &amp; (dnat|confirmed) == dnat drop
  * prerouting, output: ct status dnat tcp flags &amp; (syn|ack) == syn drop
@@ -40,6 +41,7 @@ final class Nftables implements AutoCloseable {
   private static final int META_L4PROTO = 16;
   private static final int CT_DIRECTION = 1;
   private static final int CT_STATUS = 2;
+  private static final int CT_PROTO_SRC = 11;
   private static final int CT_SRC_IP = 19;
   private static final int CT_SRC_IP6 = 21;
   private static final int PAYLOAD_TRANSPORT_HEADER = 2;
@@ -99,8 +101,8 @@ final class Nftables implements AutoCloseable {
     // when the client repeats the packet.
     var dropNew = concat(status(Conntrack.DNAT | Conntrack.CONFIRMED, Conntrack.DNAT), drop());
     for (var node : avoided) {
-      node.pods().forEach(range -> batch.writeBytes(rule(Chain.POSTROUTING, range, dropNew)));
-      node.hosts().forEach(host -> batch.writeBytes(rule(Chain.POSTROUTING, host, dropNew)));
+      node.pods().forEach(range -> batch.writeBytes(rule(Chain.POSTROUTING, node, range, dropNew)));
+      node.hosts().forEach(host -> batch.writeBytes(rule(Chain.POSTROUTING, node, host, dropNew)));
     }
     // An agent would take a reset of its probe for an answer from the pod.
     var reject = concat(isNotProbe(), expression("reject", number(1, REJECT_TCP_RST)));
@@ -118,9 +120,9 @@ final class Nftables implements AutoCloseable {
     for (var node : rejected) {
       for (var chain : List.of(Chain.PREROUTING, Chain.OUTPUT)) {
         Stream.concat(node.pods().stream(), node.hosts().stream())
-            .forEach(range -> batch.writeBytes(rule(chain, range, dropSyn)));
-        node.pods().forEach(range -> batch.writeBytes(rule(chain, range, reject)));
-        node.hosts().forEach(host -> batch.writeBytes(rule(chain, host, rejectIfTranslated)));
+            .forEach(range -> batch.writeBytes(rule(chain, node, range, dropSyn)));
+        node.pods().forEach(range -> batch.writeBytes(rule(chain, node, range, reject)));
+        node.hosts().forEach(host -> batch.writeBytes(rule(chain, node, host, rejectIfTranslated)));
       }
     }
     // Only the last message is acknowledged, because thousands of responses would overflow the
@@ -133,8 +135,8 @@ final class Nftables implements AutoCloseable {
     netlink.request("writing nftables rules", batch.toByteArray(), _ -> {});
   }
 
-  /** Returns a rule for TCP packets from a client whose server is in the range. */
-  private byte[] rule(Chain chain, Cidr range, byte[] action) {
+  /** Returns a rule for TCP packets to a server in the range, unless its port is spared. */
+  private byte[] rule(Chain chain, WatchedNode node, Cidr range, byte[] action) {
     var network = range.address().ip().clone();
     var mask = new byte[network.length];
     for (int i = 0; i < mask.length; i++) {
@@ -149,10 +151,10 @@ final class Nftables implements AutoCloseable {
             equalTo(Conntrack.TCP),
             load("ct", CT_DIRECTION),
             equalTo(ORIGINAL),
-            expression(
-                "ct", number(1, REGISTER), number(2, source), attribute(3, new byte[] {REPLY})),
+            loadFromReply(source),
             and(mask),
             equalTo(network),
+            isNotSpared(node),
             action);
     return message(NEW_RULE, Netlink.CREATE | Netlink.APPEND, text(2, chain.label()), expressions);
   }
@@ -169,10 +171,26 @@ final class Nftables implements AutoCloseable {
   }
 
   private static byte[] isNotProbe() {
-    var port = new byte[] {0, WatchedNode.POD_PROBE_PORT};
     return concat(
-        tcpHeader(TCP_DESTINATION_PORT_OFFSET, port.length),
-        expression("cmp", number(1, REGISTER), number(2, CMP_NOT_EQUAL), data(3, port)));
+        tcpHeader(TCP_DESTINATION_PORT_OFFSET, Short.BYTES), isNotPort(WatchedNode.POD_PROBE_PORT));
+  }
+
+  /** Before DNAT, the packet has the Service's port, so the server's port comes from conntrack. */
+  private static byte[] isNotSpared(WatchedNode node) {
+    var expressions = loadFromReply(CT_PROTO_SRC);
+    for (int port : node.sparedPorts()) {
+      expressions = concat(expressions, isNotPort(port));
+    }
+    return expressions;
+  }
+
+  private static byte[] isNotPort(int port) {
+    var value = new byte[] {(byte) (port >> 8), (byte) port};
+    return expression("cmp", number(1, REGISTER), number(2, CMP_NOT_EQUAL), data(3, value));
+  }
+
+  private static byte[] loadFromReply(int key) {
+    return expression("ct", number(1, REGISTER), number(2, key), attribute(3, new byte[] {REPLY}));
   }
 
   private static byte[] tcpHeader(int offset, int length) {

@@ -18,9 +18,18 @@ import java.util.stream.Stream;
  * @param isEnforced false if connections to the node are only counted
  * @param isDegraded whether the node is alive, but some nodes cannot reach its pods. Then {@code
  *     probes} has the address of its canary pod instead
+ * @param sparedPorts the server ports, after any DNAT, whose connections are left alone
  */
 public record WatchedNode(
-    String name, List<Address> probes, List<Cidr> pods, boolean isEnforced, boolean isDegraded) {
+    String name,
+    List<Address> probes,
+    List<Cidr> pods,
+    boolean isEnforced,
+    boolean isDegraded,
+    List<Integer> sparedPorts) {
+  /** Each spared port takes one of the 128 expressions that an nftables rule can have. */
+  public static final int MAX_SPARED_PORTS = 64;
+
   /**
    * The port at which pods are probed. It is the discard port, so no application sees the probes.
    */
@@ -31,11 +40,12 @@ public record WatchedNode(
   public WatchedNode {
     probes = List.copyOf(probes);
     pods = List.copyOf(pods);
+    sparedPorts = sparedPorts.stream().distinct().sorted().toList();
   }
 
   /** A node that is probed only while its member is lost. */
   public WatchedNode(String name, List<Address> probes, List<Cidr> pods, boolean isEnforced) {
-    this(name, probes, pods, isEnforced, false);
+    this(name, probes, pods, isEnforced, false, List.of());
   }
 
   /** Returns a node whose connections are never reset. Its member still counts as alive or lost. */
@@ -49,7 +59,8 @@ public record WatchedNode(
         node.probes().stream().map(Address::parse).toList(),
         node.pods().stream().map(Cidr::parse).toList(),
         node.isEnforced(),
-        node.isDegraded());
+        node.isDegraded(),
+        node.sparedPorts());
   }
 
   public ResetSync.Node toRpc() {
@@ -58,13 +69,20 @@ public record WatchedNode(
         probes.stream().map(Address::toString).toList(),
         pods.stream().map(Cidr::toString).toList(),
         isEnforced,
-        isDegraded);
+        isDegraded,
+        sparedPorts);
   }
 
   /** Returns this node with only those ranges of pods that match. */
   public WatchedNode withOnlyPods(Predicate<Cidr> filter) {
     return new WatchedNode(
-        name, probes, pods.stream().filter(filter).toList(), isEnforced, isDegraded);
+        name, probes, pods.stream().filter(filter).toList(), isEnforced, isDegraded, sparedPorts);
+  }
+
+  /** Returns this node with these spared ports in addition to its own. */
+  public WatchedNode sparing(List<Integer> ports) {
+    var all = Stream.concat(sparedPorts.stream(), ports.stream()).toList();
+    return new WatchedNode(name, probes, pods, isEnforced, isDegraded, all);
   }
 
   public boolean isSpared() {

@@ -78,6 +78,12 @@ final class MsgpackEncoder {
     return this;
   }
 
+  MsgpackEncoder ports(String name, List<Integer> values) {
+    name(name).list(values.size());
+    values.forEach(out::unsigned);
+    return this;
+  }
+
   MsgpackEncoder doubles(String name, List<Double> values) {
     if (values.isEmpty()) {
       return nil(name);

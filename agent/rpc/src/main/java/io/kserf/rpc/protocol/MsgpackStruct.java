@@ -117,6 +117,10 @@ final class MsgpackStruct {
     return read(name, MsgpackReader::float64, 0.0);
   }
 
+  List<Integer> ports(String name) {
+    return list(name, MsgpackReader::uint16);
+  }
+
   List<Double> doubles(String name) {
     return list(name, MsgpackReader::float64);
   }

@@ -17,13 +17,15 @@ public final class ResetSync {
    * @param pods address ranges in CIDR notation
    * @param isEnforced false if connections to this node are only counted
    * @param isDegraded whether to probe the node although its member may be alive
+   * @param sparedPorts the server ports whose connections are left alone
    */
   public record Node(
       String name,
       List<String> probes,
       List<String> pods,
       boolean isEnforced,
-      boolean isDegraded) {}
+      boolean isDegraded,
+      List<Integer> sparedPorts) {}
 
   /**
    * @param problem why the receiver would not reset its connections if another node failed now;
@@ -35,12 +37,13 @@ public final class ResetSync {
   static void write(MsgpackEncoder out, RpcRequest.SyncResets request) {
     out.struct(4).field("Base", request.base()).name("Nodes").list(request.nodes().size());
     for (Node node : request.nodes()) {
-      out.struct(5)
+      out.struct(6)
           .field("Degraded", node.isDegraded())
           .field("Enforce", node.isEnforced())
           .field("Name", node.name())
           .strings("Pods", node.pods())
-          .strings("Probes", node.probes());
+          .strings("Probes", node.probes())
+          .ports("SparedPorts", node.sparedPorts());
     }
     out.strings("Removed", request.removed()).field("Version", request.version());
   }
@@ -61,7 +64,8 @@ public final class ResetSync {
         node.strings("Probes"),
         node.strings("Pods"),
         node.bool("Enforce"),
-        node.bool("Degraded"));
+        node.bool("Degraded"),
+        node.ports("SparedPorts"));
   }
 
   /** The problem is shortened, because the operator shows it in a status. */

@@ -43,12 +43,25 @@ public record HealingTraffic(
           @ValidationRule(
               value = "self.all(network, isCIDR(network))",
               message = "podNetworks takes ranges such as 10.244.0.0/16")
-          List<@Size(min = 1, max = 43) String> podNetworks) {
-    public static final ResetConnections DEFAULT = new ResetConnections(false, List.of());
+          List<@Size(min = 1, max = 43) String> podNetworks,
+      @JsonPropertyDescription(
+              "TCP ports of pods, not of Services. Connections to these ports are never reset, refused or steered. The lists of all policies in the same mode that select a node are combined. Default: [25672], RabbitMQ's port for peers.")
+          @Default("[25672]")
+          @Size(max = 16)
+          @ValidationRule(
+              value = "self.all(port, port >= 1 && port <= 65535)",
+              message = "sparedPorts takes ports from 1 to 65535")
+          List<Integer> sparedPorts) {
+    /** A reset between the members of a RabbitMQ cluster with Mnesia can split it permanently. */
+    private static final List<Integer> DEFAULT_SPARED_PORTS = List.of(25672);
+
+    public static final ResetConnections DEFAULT =
+        new ResetConnections(false, List.of(), DEFAULT_SPARED_PORTS);
 
     public ResetConnections {
       enabled = Objects.requireNonNullElse(enabled, false);
       podNetworks = List.copyOf(Objects.requireNonNullElse(podNetworks, List.of()));
+      sparedPorts = List.copyOf(Objects.requireNonNullElse(sparedPorts, DEFAULT_SPARED_PORTS));
     }
   }
 

@@ -186,6 +186,7 @@ final class Manifests {
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /etc/kserf/rpc, secretName: a}]}}} | hides none of
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a, hostPath: {path: /}}]}}} | unknown field
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [pods]}}} | podNetworks takes ranges
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {sparedPorts: [65536]}}} | sparedPorts takes ports
       SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
       SerfHandler {clusterRef: {name: f}, events: [{type: MemberJoin, name: a}], podSelector: {}, http: {port: 80}} | only the types User and Query
       SerfHandler {clusterRef: {name: f}, events: [{type: User, name: 'a,query'}], podSelector: {}, http: {port: 80}} | should match

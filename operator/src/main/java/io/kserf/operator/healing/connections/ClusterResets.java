@@ -31,7 +31,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -236,7 +235,9 @@ final class ClusterResets implements AutoCloseable {
                   selection.policy(), own.values(), results, current.followsPodCidrs())));
       for (var node : selection.nodes()) {
         // Only a policy whose entry the nodes have received reports the resets.
-        if (Objects.equals(own.get(node.name()), watched.get(node.name()))
+        if (own.get(node.name()) instanceof WatchedNode entry
+            && watched.get(node.name()) instanceof WatchedNode sent
+            && entry.sparing(sent.sparedPorts()).equals(sent)
             && totals.remove(node.name()) instanceof Integer total) {
           listener.onReset(selection.policy(), node, total);
         }

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +40,18 @@ import org.jspecify.annotations.Nullable;
  *   <li>Otherwise the addresses of a node's pods are listed only while the node is silent.
  *   <li>A kubelet can claim any addresses, so those outside {@code podNetworks} are left out.
  *   <li>If several policies watch a node, a policy in mode Enforce wins, and then one that lists
- *       the canary.
+ *       the canary. A port is spared if any policy in the winner's mode spares it. If these ports
+ *       do not fit into a rule, the whole node is spared.
  * </ul>
  */
 final class WatchedNodes {
   /** The nodes have removed their rules by then. */
   private static final Duration SUPPLY_ADDRESSES_FOR = Duration.ofMinutes(3);
+
+  private static final Comparator<WatchedNode> PRECEDENCE =
+      Comparator.comparing(WatchedNode::isEnforced)
+          .thenComparing(WatchedNode::isDegraded)
+          .thenComparing(node -> !node.isSpared());
 
   private WatchedNodes() {}
 
@@ -93,7 +97,8 @@ final class WatchedNodes {
       @Nullable Function<String, List<Pod>> podsOn,
       Instant now) {
     boolean isEnforced = policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE;
-    var isInPodNetwork = within(policy.getSpec().traffic().resetConnections().podNetworks());
+    var resets = policy.getSpec().traffic().resetConnections();
+    var isInPodNetwork = within(resets.podNetworks());
     var watched = new HashMap<String, WatchedNode>();
     all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
     for (var node : policy.getSpec().suspend() ? List.<NodeHealth>of() : nodes) {
@@ -114,7 +119,7 @@ final class WatchedNodes {
       }
       watched.put(
           node.name(),
-          new WatchedNode(node.name(), probes, pods, isEnforced, isDegraded)
+          new WatchedNode(node.name(), probes, pods, isEnforced, isDegraded, resets.sparedPorts())
               .withOnlyPods(isInPodNetwork));
     }
     return watched;
@@ -127,16 +132,25 @@ final class WatchedNodes {
 
   /** Combines the lists of all policies of a SerfCluster. */
   static Map<String, WatchedNode> merge(Collection<Map<String, WatchedNode>> lists) {
-    return lists.stream()
-        .flatMap(list -> list.values().stream())
-        .collect(
-            Collectors.toMap(
-                WatchedNode::name,
-                node -> node,
-                BinaryOperator.maxBy(
-                    Comparator.comparing(WatchedNode::isEnforced)
-                        .thenComparing(WatchedNode::isDegraded)
-                        .thenComparing(node -> !node.isSpared()))));
+    var merged = new HashMap<String, WatchedNode>();
+    for (var list : lists) {
+      for (var node : list.values()) {
+        merged.merge(node.name(), node, WatchedNodes::combine);
+      }
+    }
+    merged.replaceAll(
+        (name, node) ->
+            node.sparedPorts().size() > WatchedNode.MAX_SPARED_PORTS
+                ? WatchedNode.spared(name)
+                : node);
+    return merged;
+  }
+
+  private static WatchedNode combine(WatchedNode first, WatchedNode second) {
+    var winner = PRECEDENCE.compare(first, second) >= 0 ? first : second;
+    return first.isEnforced() == second.isEnforced()
+        ? winner.sparing(first.sparedPorts()).sparing(second.sparedPorts())
+        : winner;
   }
 
   private static boolean isSpared(NodeHealth node, Instant now) {

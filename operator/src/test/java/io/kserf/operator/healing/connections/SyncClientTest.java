@@ -42,7 +42,9 @@ class SyncClientTest implements SyncServer.Receiver {
           "a",
           List.of(Address.parse("[fd00::1]:7946")),
           List.of(Cidr.parse("fd44::/64"), Cidr.parse("10.1.0.0/24")),
-          true);
+          true,
+          false,
+          List.of(80, 65535));
   private static final WatchedNode B =
       new WatchedNode("b", List.of(Address.parse("10.0.0.2:7946")), List.of(), true);
 

@@ -13,6 +13,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,7 +64,9 @@ class WatchedNodesTest {
                 "n1",
                 List.of(Address.parse("10.0.0.1:7946"), Address.parse("10.0.0.1:10250")),
                 List.of(Cidr.parse("10.244.1.0/24")),
-                true));
+                true,
+                false,
+                List.of(25672)));
   }
 
   @Test
@@ -157,6 +160,39 @@ class WatchedNodesTest {
         .containsExactly(Cidr.parse("10.9.0.1"));
     assertThat(WatchedNodes.of(policy, nodes, Set.of(), 7946, null, NOW).get("n2").pods())
         .isEmpty();
+  }
+
+  private static Map<String, WatchedNode> sparing(String mode, List<Integer> ports, int node) {
+    var policy =
+        Healings.policy(
+            "{mode: %s, traffic: {resetConnections: {sparedPorts: %s}}}".formatted(mode, ports));
+    return WatchedNodes.of(policy, List.of(alive(node)), Set.of("n1", "n2"), 7946, null, NOW);
+  }
+
+  @Test
+  void aPortIsSparedIfAnyPolicyInTheNodesStrongestModeSparesIt() {
+    var lists =
+        List.of(
+            sparing("Enforce", List.of(2), 1),
+            sparing("Observe", List.of(3), 1),
+            sparing("Enforce", List.of(1), 1),
+            sparing("Enforce", List.of(), 2));
+
+    var merged = WatchedNodes.merge(lists);
+
+    assertThat(merged.get("n1").sparedPorts()).containsExactly(1, 2);
+    assertThat(merged.get("n2").sparedPorts()).isEmpty();
+    assertThat(WatchedNodes.merge(lists.reversed())).isEqualTo(merged);
+  }
+
+  @Test
+  void aNodeWithMoreSparedPortsThanFitIntoARuleIsSparedEntirely() {
+    var lists = new ArrayList<Map<String, WatchedNode>>();
+    for (int port = 1; port <= WatchedNode.MAX_SPARED_PORTS + 2; port++) {
+      lists.add(sparing("Enforce", List.of(port), 1));
+    }
+
+    assertThat(WatchedNodes.merge(lists).get("n1").isSpared()).isTrue();
   }
 
   @Test
