@@ -123,7 +123,7 @@ final class SimulatedFenceWorker {
           operator.process.after(
               machine.bmc.responseTime(), () -> perform(power.then().apply(askBmc(power))));
       case ReleaseLeases release -> releaseLease(release);
-      case ReleasePods(var mayAct, var then) ->
+      case ReleasePods(var _, var mayAct, var then) ->
           read(
               () -> machine,
               _ -> then.apply(mayAct.getAsBoolean() ? releasePods() : StepRequest.OUTDATED));

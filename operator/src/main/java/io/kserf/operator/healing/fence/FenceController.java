@@ -225,7 +225,9 @@ public final class FenceController {
    * pods, whose successors might otherwise be scheduled to the same node.
    */
   private FenceEffect taint(BooleanSupplier mayAct) {
-    Supplier<FenceEffect> pods = () -> new ReleasePods(mayAct, onCompletion(this::enterReleased));
+    var proofTime = Objects.requireNonNull(pass.status.phaseTime());
+    Supplier<FenceEffect> pods =
+        () -> new ReleasePods(proofTime, mayAct, onCompletion(this::enterReleased));
     var marks = NodeMarks.of(pass.node()).withRelease(pass.fence());
     if (marks.equals(NodeMarks.of(pass.node()))) {
       return pods.get();

@@ -81,8 +81,10 @@ public sealed interface FenceEffect {
 
   /**
    * Deletes the pods that Kubernetes has marked for deletion, without waiting for their kubelet.
+   * The outcome depends only on the pods that existed at {@code proofTime}.
    */
-  record ReleasePods(BooleanSupplier mayAct, Function<StepOutcome, FenceEffect> then)
+  record ReleasePods(
+      Instant proofTime, BooleanSupplier mayAct, Function<StepOutcome, FenceEffect> then)
       implements FenceEffect {}
 
   /**

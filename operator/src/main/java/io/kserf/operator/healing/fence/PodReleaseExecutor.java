@@ -14,6 +14,7 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.TolerationMatcher;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.conditions.Listing;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,11 @@ import java.util.function.BooleanSupplier;
  * node must have the taint {@code out-of-service}, with which Kubernetes marks the pods for
  * deletion and detaches their volumes. Each marked pod is declared failed, so that its controller
  * replaces it, and is deleted without waiting for its kubelet.
+ *
+ * <p>The release waits only for the pods that existed at the proof, because a workload can bind new
+ * pods to the node without end. A later pod has never run. The taint stays until the node is back,
+ * so the kubelet rejects that pod unless it tolerates the taint, and then Kubernetes does not
+ * replace it.
  */
 final class PodReleaseExecutor {
   private static final int MAX_NAMES_LISTED = 3;
@@ -36,13 +42,19 @@ final class PodReleaseExecutor {
     this.podRequests = podRequests;
   }
 
-  StepOutcome execute(String node, BooleanSupplier mayAct) {
+  StepOutcome execute(String node, Instant proofTime, BooleanSupplier mayAct) {
     var pods = PodRequests.podsOn(node, client).stream().filter(pod -> !isReleased(pod)).toList();
     if (!mayAct.getAsBoolean()) {
       return StepRequest.OUTDATED;
     }
-    var marked = pods.stream().filter(Pod::isMarkedForDeletion).toList();
+    var awaited = pods.stream().filter(pod -> existedAt(proofTime, pod)).toList();
+    var marked = awaited.stream().filter(Pod::isMarkedForDeletion).toList();
     var problems = podRequests.forEach(marked, this::forceDelete);
+    if (mayAct.getAsBoolean()) {
+      // A later pod may keep a volume attached. If its deletion fails, it is left to Kubernetes.
+      var later = pods.stream().filter(pod -> !existedAt(proofTime, pod));
+      podRequests.forEach(later.filter(Pod::isMarkedForDeletion).toList(), this::forceDelete);
+    }
     if (!problems.isEmpty()) {
       return new StepOutcome.Retry(
           "%d pods cannot be deleted: %s".formatted(problems.size(), problems.getFirst()));
@@ -50,12 +62,18 @@ final class PodReleaseExecutor {
     if (!marked.isEmpty()) {
       return new StepOutcome.Running("%d pods are being deleted".formatted(marked.size()));
     }
-    var unmarked = pods.stream().filter(pod -> !toleratesTaint(pod)).toList();
+    var unmarked = awaited.stream().filter(pod -> !toleratesTaint(pod)).toList();
     return unmarked.isEmpty()
         ? StepOutcome.completed(StepPhase.DONE)
         : new StepOutcome.Running(
             "Kubernetes has not marked %d pods for deletion yet: %s"
                 .formatted(unmarked.size(), names(unmarked)));
+  }
+
+  /** The operator's clock may be behind, but no pod starts running on a machine that is off. */
+  private static boolean existedAt(Instant proofTime, Pod pod) {
+    return "Running".equals(pod.getStatus().getPhase())
+        || !Instant.parse(pod.getMetadata().getCreationTimestamp()).isAfter(proofTime);
   }
 
   /** A finalizer keeps such a pod in the API server, but no kubelet starts it again. */

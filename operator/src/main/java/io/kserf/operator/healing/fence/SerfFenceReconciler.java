@@ -173,13 +173,13 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
                         () ->
                             new LeaseReleaseExecutor(patient, spec.node().name(), mayAct)
                                 .execute(failureTime)));
-        case ReleasePods(var mayAct, var then) ->
+        case ReleasePods(var proofTime, var mayAct, var then) ->
             effect =
                 then.apply(
                     StepExecutors.retryIfRefused(
                         () ->
                             new PodReleaseExecutor(patient, podRequests)
-                                .execute(spec.node().name(), mayAct)));
+                                .execute(spec.node().name(), proofTime, mayAct)));
         case WriteMarks(var node, var marks, var then) ->
             effect = then.apply(writeMarks(node, marks, patient));
       }

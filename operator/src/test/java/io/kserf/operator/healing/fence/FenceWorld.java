@@ -314,7 +314,7 @@ final class FenceWorld implements Leadership {
               release("Leases", mayAct.getAsBoolean() && renewals == observedRenewals)
                   ? done
                   : StepRequest.OUTDATED);
-      case ReleasePods(var mayAct, var then) ->
+      case ReleasePods(var _, var mayAct, var then) ->
           then.apply(release("pods", mayAct.getAsBoolean()) ? done : StepRequest.OUTDATED);
       // A kubelet that has booted writes its Node, so that the write has a conflict.
       case WriteMarks(var _, var next, var then) -> {
