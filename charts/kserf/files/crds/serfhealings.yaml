@@ -117,6 +117,10 @@ spec:
                 maxLength: 64
                 pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
+              kubeletHung:
+                description: "Whether the node was degraded because its kubelet hung.\
+                  \ Its recovery then needs no answer from its canary."
+                type: "boolean"
               lastHeartbeatTime:
                 description: "When the operator last saw the node's kubelet renew\
                   \ its Lease, by the same clock as failureTime. Not set if the operator\

@@ -66,6 +66,7 @@ final class HealingFactory {
             awaySince,
             now,
             node.diagnosis(),
+            node.isKubeletHung(),
             node.finding().evidence(),
             spec.mode(),
             spec.announce(),

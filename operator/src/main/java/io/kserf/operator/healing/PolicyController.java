@@ -318,9 +318,19 @@ final class PolicyController {
             .filter(key -> key.diagnosis() == Diagnosis.NODE_DOWN)
             .map(HealingKey::nodeUid)
             .collect(Collectors.toSet());
+    var hungKubelets =
+        active.values().stream()
+            .filter(it -> it.getSpec().kubeletHung())
+            .map(it -> it.getSpec().node().uid())
+            .collect(Collectors.toSet());
     var findings =
         monitor.observe(
-            spec, nodes, tracked, down, uid -> mayGetStep(spec, active.get(HealingKey.down(uid))));
+            spec,
+            nodes,
+            tracked,
+            down,
+            hungKubelets,
+            uid -> mayGetStep(spec, active.get(HealingKey.down(uid))));
     drained =
         findings.examined().stream()
             .filter(it -> NodeMarks.of(it.node()).isDrained())

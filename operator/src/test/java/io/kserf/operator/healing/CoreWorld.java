@@ -27,6 +27,7 @@ import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.DiffableMap;
+import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Problem;
 import io.kserf.operator.kubernetes.leadership.Leadership;
@@ -303,7 +304,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
         ResourceNames.nameOf(node),
         NodeHealth.DEGRADED_CONDITION,
         failure.isPresent() ? "True" : "",
-        "");
+        failure.map(it -> Json.nameOf(it.kind())).orElse(""));
     answers.add(() -> then.accept(Optional.empty()));
   }
 

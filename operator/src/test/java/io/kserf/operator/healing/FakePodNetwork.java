@@ -18,7 +18,7 @@ final class FakePodNetwork {
 
   final Set<String> deletedPods = new HashSet<>();
   final Map<String, Integer> probesByAgent = new HashMap<>();
-  private final List<Canary> canaries;
+  private List<Canary> canaries;
 
   FakePodNetwork(int size) {
     canaries =
@@ -30,6 +30,11 @@ final class FakePodNetwork {
 
   List<Canary> canaries() {
     return canaries;
+  }
+
+  void removeCanary(String node) {
+    deletedPods.add(node + "/canary");
+    canaries = canaries.stream().filter(it -> !it.node().equals(node)).toList();
   }
 
   List<String> podsOn(String node) {

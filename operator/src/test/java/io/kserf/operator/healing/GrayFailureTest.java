@@ -235,6 +235,60 @@ class GrayFailureTest {
     assertThat(world.attempts).containsExactly(attempt);
   }
 
+  @ParameterizedTest
+  @CsvSource({"missing, false", "missing, true", "isolated, false", "isolated, true"})
+  void theHealingOfAHungKubeletEndsWhenTheKubeletReportsAgain(String canary, boolean restarts) {
+    world = new CoreWorld("{}");
+    if (canary.equals("missing")) {
+      world.podNetwork.removeCanary("n5");
+    } else {
+      drop("n5/(canary|pod)");
+    }
+    world.policy.setSpec(Healings.policy(POLICY).getSpec());
+    world.silentKubelets.add("n5");
+    world.runFor(50);
+    world.setCondition("n5", "Ready", "Unknown", "");
+    world.runFor(30);
+
+    world.silentKubelets.clear();
+    world.setCondition("n5", "Ready", "True", "");
+    if (restarts) {
+      world.restartOperator();
+    }
+
+    world.runFor(55);
+    assertThat(world.attempts).containsExactly(TAINT);
+    world.runFor(15);
+    assertThat(world.attempts).containsExactly(TAINT, "UNDO taint a:NoSchedule n5");
+    assertThat(hasCondition("n5")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"missing", "silent", "widespread"})
+  void aHealingWhoseFaultCanNoLongerBeDiagnosedEndsAfterTenMinutes(String canary) {
+    drop("n5/.*");
+    world.runFor(25);
+    switch (canary) {
+      case "missing" -> world.podNetwork.removeCanary("n5");
+      case "silent" -> drop("n5/canary");
+      default -> drop(".*/(canary|pod)");
+    }
+
+    world.runFor(590);
+    assertThat(world.attempts).containsExactly(TAINT);
+    world.runFor(120);
+    assertThat(world.attempts).containsExactly(TAINT, "UNDO taint a:NoSchedule n5");
+  }
+
+  @Test
+  void aHealingLastsAsLongAsItsFaultIsDiagnosed() {
+    drop("n5/.*");
+    world.runFor(900);
+    world.podNetwork.removeCanary("n5");
+    world.runFor(120);
+    assertThat(world.attempts).containsExactly(TAINT, "EXECUTE evict n5");
+  }
+
   @Test
   @Tag("scale")
   void among5000NodesABadNodeIsNamedWithin20SecondsAtNoHigherCostPerNode() {

@@ -56,6 +56,9 @@ public record SerfHealingSpec(
             "NodeDown or Degraded. The steps run only while the node has this diagnosis. Default: NodeDown.")
         @Default("NodeDown")
         Diagnosis diagnosis,
+    @JsonPropertyDescription(
+            "Whether the node was degraded because its kubelet hung. Its recovery then needs no answer from its canary.")
+        boolean kubeletHung,
     @JsonPropertyDescription("The evidence for the diagnosis.") @Required @Size(max = 4096)
         String evidence,
     @JsonPropertyDescription(

@@ -2,6 +2,7 @@ package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -24,7 +25,8 @@ import java.util.Optional;
  * @param grayFailure the fault of a node that is alive, or of a path to it
  * @param degradationChangedAt since when the node has been degraded, or has been watched without
  *     being degraded
- * @param isProvenSound whether the node's canary and kubelet have worked since then
+ * @param isProvenSound whether the node has shown since then that it works, or need not show it any
+ *     longer
  */
 @RecordBuilder
 public record NodeHealth(
@@ -105,6 +107,10 @@ public record NodeHealth(
     return grayFailure.filter(GrayFailure::degradesNode);
   }
 
+  public boolean isKubeletHung() {
+    return grayFailure.isPresent() && grayFailure.get().kind() == GrayFailure.Kind.KUBELET_HUNG;
+  }
+
   /** See {@link GrayFailure#silentAddresses}. */
   public List<String> silentAddresses() {
     return grayFailure.map(GrayFailure::silentAddresses).orElse(List.of());
@@ -116,10 +122,13 @@ public record NodeHealth(
         .anyMatch(it -> REACHABLE_CONDITION.equals(it.getType()) && "False".equals(it.getStatus()));
   }
 
-  /** Whether this or an earlier operator has set the condition. */
-  boolean isReportedDegraded() {
+  /** Whether this or an earlier operator has set the condition for a fault of the network. */
+  boolean hasReportedNetworkFault() {
     return node.getStatus().getConditions().stream()
-        .anyMatch(it -> DEGRADED_CONDITION.equals(it.getType()));
+        .anyMatch(
+            it ->
+                DEGRADED_CONDITION.equals(it.getType())
+                    && !Json.nameOf(GrayFailure.Kind.KUBELET_HUNG).equals(it.getReason()));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,6 +23,9 @@ final class NodeHistory {
   /** After a longer gap between two observations, the operator does not know what happened. */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
+  /** How long the recovery of a node that is no longer degraded waits for its canary. */
+  private static final Duration CANARY_TIMEOUT = Duration.ofMinutes(10);
+
   final String uid;
   final Instant firstSeen;
   final FlapDetector flapping = new FlapDetector();
@@ -37,7 +41,7 @@ final class NodeHistory {
   Instant lastFalseAlarm = Instant.MIN;
 
   /** When the node was last seen to have no gray failure. */
-  Instant lastSound = Instant.MIN;
+  private Instant lastSound = Instant.MIN;
 
   /** When the kubelet last accepted a connection without answering. */
   Instant lastKubeletHang = Instant.MIN;
@@ -49,9 +53,13 @@ final class NodeHistory {
   private boolean isDegraded;
   private Instant degradationChangedAt = Instant.EPOCH;
 
+  /** Since when this operator has led, and has seen the node up, Ready and not degraded. */
+  private Instant undiagnosedSince;
+
   NodeHistory(String uid, Instant now, boolean isNewNode) {
     this.uid = uid;
     firstSeen = now;
+    undiagnosedSince = now;
     memberSince = now;
     ignoresMember = isNewNode;
   }
@@ -74,8 +82,36 @@ final class NodeHistory {
     return state.isLost();
   }
 
+  /**
+   * A gray failure ends by the kind of evidence that has shown it: a hung kubelet must report
+   * again, and after a fault of the network the canary must answer too. The canary may be gone or
+   * isolated permanently, so that wait ends after {@link #CANARY_TIMEOUT}.
+   *
+   * @param isEnabled whether the policy detects gray failures
+   */
+  void observeRecovery(
+      Node node,
+      boolean isEnabled,
+      boolean wasKubeletHung,
+      PodNetworkMonitor network,
+      Instant now) {
+    if (isDegraded || upSince.isEmpty() || !ClusterNode.isReady(node) || network.isStandby()) {
+      undiagnosedSince = now;
+    }
+    if (!isEnabled) {
+      lastSound = now;
+    } else if (ClusterNode.isUnheardOf(node)) {
+      ignoreRecoveryBefore(now);
+    } else if (wasKubeletHung || now.isAfter(undiagnosedSince.plus(CANARY_TIMEOUT))) {
+      lastSound = now;
+    } else {
+      lastSound = network.lastAnswerOf(uid);
+      ignoreRecoveryBefore(network.earliestRecoveryOf(uid));
+    }
+  }
+
   /** A recovery from a gray failure, and its proof, count only from this time. */
-  void ignoreRecoveryBefore(Instant time) {
+  private void ignoreRecoveryBefore(Instant time) {
     if (!isDegraded && time.isAfter(degradationChangedAt)) {
       degradationChangedAt = time;
     }
@@ -86,6 +122,7 @@ final class NodeHistory {
     if (at.isAfter(confirmedAt.plus(MAX_GAP))) {
       isDegraded = false;
       degradationChangedAt = at;
+      undiagnosedSince = at;
       awaySince = Optional.empty();
     }
     confirmedAt = at.isAfter(confirmedAt) ? at : confirmedAt;

@@ -173,6 +173,7 @@ public final class NodeMonitor {
    * @param all every Node, as the watch has them, by name
    * @param tracked the names of nodes to examine even if they are settled
    * @param beingHealed the UIDs of the Nodes that have an unfinished healing
+   * @param hungKubelets the UIDs of the Nodes that are being healed because their kubelets hung
    * @param mayGetStep whether a step may still run on the Node with this UID
    */
   public Findings observe(
@@ -180,6 +181,7 @@ public final class NodeMonitor {
       DiffableMap<Node> all,
       Set<String> tracked,
       Set<String> beingHealed,
+      Set<String> hungKubelets,
       Predicate<String> mayGetStep) {
     var now = clock.instant();
     var reports = effects.reports();
@@ -224,6 +226,12 @@ public final class NodeMonitor {
     unsettled.clear();
     for (var node : observed) {
       var snapshot = snapshotOf(node, reports.answers(node.name()), isAnyLost, now);
+      node.history.observeRecovery(
+          node.node,
+          policy.grayFailures().enabled(),
+          hungKubelets.contains(node.history.uid),
+          podNetwork,
+          now);
       var health = diagnose(node, snapshot, policy, network, insufficientData, now);
       examined.put(node.name(), health);
       confirmedAt.put(node.name(), node.history.confirmedAt);
@@ -275,12 +283,6 @@ public final class NodeMonitor {
         insufficientData
             .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
             .orElseGet(() -> evaluator.diagnose(snapshot));
-    if (!policy.grayFailures().enabled()) {
-      node.history.lastSound = now;
-    } else if (!ClusterNode.isUnheardOf(node.node)) {
-      node.history.lastSound = podNetwork.lastAnswerOf(node.history.uid);
-    }
-    node.history.ignoreRecoveryBefore(podNetwork.earliestRecoveryOf(node.history.uid));
     Optional<GrayFailure> grayFailure = Optional.empty();
     if (policy.grayFailures().enabled() && insufficientData.isEmpty()) {
       grayFailure =

@@ -172,6 +172,11 @@ public final class PodNetworkMonitor {
     return nodes.keySet().stream().filter(name -> !probed.contains(name)).sorted().toList();
   }
 
+  /** A standby operator diagnoses no faults of the network. */
+  boolean isStandby() {
+    return !leads;
+  }
+
   private boolean mayInvestigate(Instant now) {
     return leads && !now.isBefore(widespreadUntil);
   }
@@ -307,7 +312,7 @@ public final class PodNetworkMonitor {
       lastRepeatedMisses.put(node.uid(), clock.instant());
     }
     // The canary has answered an earlier operator, which must be remembered if the condition goes.
-    if (node.isReportedDegraded()) {
+    if (node.hasReportedNetworkFault()) {
       lastAnswers.putIfAbsent(node.uid(), Instant.MIN);
     }
   }
@@ -318,7 +323,7 @@ public final class PodNetworkMonitor {
     return isInService(canary)
         && nodes.get(canary.node()) instanceof NodeHealth node
         && (answered.contains(canary)
-            || node.isReportedDegraded()
+            || node.hasReportedNetworkFault()
             || (hasStarted && lastAnswers.containsKey(node.uid())));
   }
 
