@@ -108,6 +108,4 @@ annotations:
           - replacePods: {}
             timeout: 5s
           - event: {name: node-lost, undoName: node-back}
-          - after: 1m
-            evict: {}
         mode: Observe

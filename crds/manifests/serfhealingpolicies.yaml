@@ -243,9 +243,16 @@ spec:
                           type: "object"
                         evict:
                           description: "Evicts the node's pods, as kubectl drain does:\
-                            \ within their PodDisruptionBudgets, and without pods\
-                            \ of DaemonSets. If a budget forbids an eviction, the\
-                            \ operator tries again until the timeout."
+                            \ within their PodDisruptionBudgets, and only if they\
+                            \ consent. If a budget forbids an eviction, the operator\
+                            \ tries again until the timeout."
+                          properties:
+                            deleteEmptyDirData:
+                              description: "Whether the step also applies to pods\
+                                \ with an emptyDir on disk, whose data is then lost,\
+                                \ as with kubectl drain --delete-emptydir-data. Default:\
+                                \ false."
+                              type: "boolean"
                           type: "object"
                         fence:
                           description: "Turns the machine off, releases its Leases,\
@@ -644,12 +651,30 @@ spec:
                           - "template"
                           type: "object"
                         replacePods:
-                          description: "Starts replacements for the node's pods of\
-                            \ Deployments, and keeps the old pods. When the node is\
-                            \ back, each Deployment returns to its number of pods.\
-                            \ The step skips Deployments with the strategy Recreate\
-                            \ or with maxSurge 0, pods with volume claims, and pods\
-                            \ with the label kserf.io/interchangeable=false."
+                          description: "Replaces the node's pods of Deployments as\
+                            \ a rollout does: an old pod is deleted once its replacement\
+                            \ is ready, and is kept if it works again first. Only\
+                            \ pods that consent are replaced. The healing's status.skippedPods\
+                            \ counts the others."
+                          properties:
+                            deleteEmptyDirData:
+                              description: "Whether the step also applies to pods\
+                                \ with an emptyDir on disk, whose data is then lost,\
+                                \ as with kubectl drain --delete-emptydir-data. Default:\
+                                \ false."
+                              type: "boolean"
+                            otherPodsAfter:
+                              description: "A Deployment without a working pod gets\
+                                \ replacements at once. All other pods are replaced\
+                                \ when the node has been down for this long. Default:\
+                                \ 1m."
+                              maxLength: 18
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "otherPodsAfter takes a duration such as\
+                                  \ 30s or 2m, at most 24h"
+                                rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                                  \ && duration(self) <= duration('24h')"
                           type: "object"
                         taint:
                           description: "Adds a taint to the node. By default, the\
@@ -1000,9 +1025,15 @@ spec:
                       type: "object"
                     evict:
                       description: "Evicts the node's pods, as kubectl drain does:\
-                        \ within their PodDisruptionBudgets, and without pods of DaemonSets.\
+                        \ within their PodDisruptionBudgets, and only if they consent.\
                         \ If a budget forbids an eviction, the operator tries again\
                         \ until the timeout."
+                      properties:
+                        deleteEmptyDirData:
+                          description: "Whether the step also applies to pods with\
+                            \ an emptyDir on disk, whose data is then lost, as with\
+                            \ kubectl drain --delete-emptydir-data. Default: false."
+                          type: "boolean"
                       type: "object"
                     fence:
                       description: "Turns the machine off, releases its Leases, pods\
@@ -1383,11 +1414,28 @@ spec:
                       - "template"
                       type: "object"
                     replacePods:
-                      description: "Starts replacements for the node's pods of Deployments,\
-                        \ and keeps the old pods. When the node is back, each Deployment\
-                        \ returns to its number of pods. The step skips Deployments\
-                        \ with the strategy Recreate or with maxSurge 0, pods with\
-                        \ volume claims, and pods with the label kserf.io/interchangeable=false."
+                      description: "Replaces the node's pods of Deployments as a rollout\
+                        \ does: an old pod is deleted once its replacement is ready,\
+                        \ and is kept if it works again first. Only pods that consent\
+                        \ are replaced. The healing's status.skippedPods counts the\
+                        \ others."
+                      properties:
+                        deleteEmptyDirData:
+                          description: "Whether the step also applies to pods with\
+                            \ an emptyDir on disk, whose data is then lost, as with\
+                            \ kubectl drain --delete-emptydir-data. Default: false."
+                          type: "boolean"
+                        otherPodsAfter:
+                          description: "A Deployment without a working pod gets replacements\
+                            \ at once. All other pods are replaced when the node has\
+                            \ been down for this long. Default: 1m."
+                          maxLength: 18
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "otherPodsAfter takes a duration such as 30s\
+                              \ or 2m, at most 24h"
+                            rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                              \ && duration(self) <= duration('24h')"
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
@@ -1509,21 +1557,21 @@ spec:
                     properties:
                       enabled:
                         default: true
-                        description: "Whether pods are marked. Interchangeable pods,\
-                          \ those of ReplicaSets and DaemonSets, are marked as soon\
-                          \ as their node is unreachable, unless they are the last\
-                          \ endpoints of a Service. The pod label kserf.io/interchangeable,\
-                          \ true or false, overrides the choice by owner. Default:\
-                          \ true."
+                        description: "Whether pods are marked. Only pods that are\
+                          \ behind a Service and consent are marked. Those of ReplicaSets\
+                          \ and DaemonSets, and those with the label kserf.io/interchangeable=true,\
+                          \ are marked as soon as their node is unreachable, unless\
+                          \ they are the last endpoints of a Service. Default: true."
                         type: "boolean"
                       otherPodsAfter:
-                        description: "How long the node must be down before all other\
-                          \ pods are marked, unless it is fenced earlier. A Service\
-                          \ without endpoints refuses requests, and operators of databases\
-                          \ may fail over when a pod is not ready. Default: the delay\
-                          \ of the first step that cannot be undone. If that step\
-                          \ is a fence, or if there is no such step, the operator\
-                          \ does not mark these pods."
+                        description: "How long the node must be down before last endpoints\
+                          \ and the pods of other controllers are marked, unless it\
+                          \ is fenced earlier. A Service without endpoints refuses\
+                          \ requests, and operators of databases may fail over when\
+                          \ a pod is not ready. Default: the delay of the first step\
+                          \ that cannot be undone. If that step is a fence, or if\
+                          \ there is no such step, the operator does not mark these\
+                          \ pods."
                         maxLength: 18
                         type: "string"
                         x-kubernetes-validations:

@@ -221,9 +221,15 @@ spec:
                       type: "object"
                     evict:
                       description: "Evicts the node's pods, as kubectl drain does:\
-                        \ within their PodDisruptionBudgets, and without pods of DaemonSets.\
+                        \ within their PodDisruptionBudgets, and only if they consent.\
                         \ If a budget forbids an eviction, the operator tries again\
                         \ until the timeout."
+                      properties:
+                        deleteEmptyDirData:
+                          description: "Whether the step also applies to pods with\
+                            \ an emptyDir on disk, whose data is then lost, as with\
+                            \ kubectl drain --delete-emptydir-data. Default: false."
+                          type: "boolean"
                       type: "object"
                     fence:
                       description: "Turns the machine off, releases its Leases, pods\
@@ -547,11 +553,23 @@ spec:
                       - "template"
                       type: "object"
                     replacePods:
-                      description: "Starts replacements for the node's pods of Deployments,\
-                        \ and keeps the old pods. When the node is back, each Deployment\
-                        \ returns to its number of pods. The step skips Deployments\
-                        \ with the strategy Recreate or with maxSurge 0, pods with\
-                        \ volume claims, and pods with the label kserf.io/interchangeable=false."
+                      description: "Replaces the node's pods of Deployments as a rollout\
+                        \ does: an old pod is deleted once its replacement is ready,\
+                        \ and is kept if it works again first. Only pods that consent\
+                        \ are replaced. The healing's status.skippedPods counts the\
+                        \ others."
+                      properties:
+                        deleteEmptyDirData:
+                          description: "Whether the step also applies to pods with\
+                            \ an emptyDir on disk, whose data is then lost, as with\
+                            \ kubectl drain --delete-emptydir-data. Default: false."
+                          type: "boolean"
+                        otherPodsAfter:
+                          description: "A Deployment without a working pod gets replacements\
+                            \ at once. All other pods are replaced when the node has\
+                            \ been down for this long. Default: 1m."
+                          maxLength: 18
+                          type: "string"
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
@@ -739,6 +757,41 @@ spec:
                 - "Recovered"
                 - "Released"
                 type: "string"
+              skippedPods:
+                description: "The node's pods that an action has left alone, counted\
+                  \ by reason, as of the action's latest decision."
+                items:
+                  properties:
+                    action:
+                      description: "The action: markPodsNotReady, replacePods or evict."
+                      type: "string"
+                    count:
+                      description: "The number of pods."
+                      format: "int32"
+                      type: "integer"
+                    examples:
+                      description: "Up to three of the pods, as namespace/name."
+                      items:
+                        type: "string"
+                      maxItems: 3
+                      type: "array"
+                      x-kubernetes-list-type: "atomic"
+                    message:
+                      description: "The reason as a sentence, with the setting that\
+                        \ would change it, if any."
+                      type: "string"
+                    reason:
+                      description: "The reason in one word, such as EmptyDir."
+                      type: "string"
+                  required:
+                  - "action"
+                  - "count"
+                  - "message"
+                  - "reason"
+                  type: "object"
+                maxItems: 64
+                type: "array"
+                x-kubernetes-list-type: "atomic"
               steps:
                 description: "The progress of each step of the spec."
                 items:

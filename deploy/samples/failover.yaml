@@ -12,7 +12,7 @@ spec:
     resetConnections: {enabled: true}
   steps:
     - taint: {}  # keeps new pods away until the node has been back for a minute
-    - replacePods: {}  # starts replacements for the pods of Deployments, such as a database's operator
+    - replacePods: {}  # replaces the pods of Deployments that consent; the fence releases all others
       timeout: 5s
     - after: 30s  # longer than your nodes can pause or disconnect, because a node that is silent for this long is turned off
       fence:

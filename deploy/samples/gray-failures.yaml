@@ -13,16 +13,11 @@ spec:
     enabled: true
     steps:
       - taint: {key: kserf.io/degraded}
-      - replacePods: {}  # keeps the old pods
+      - replacePods: {}  # at once if a Deployment has no working pod left, and otherwise after a minute
         timeout: 5s
-      # Add eviction only if no firewall or NetworkPolicy can block the probes of a node whose applications work.
-      # - after: 3m  # longer than a restart of your network plugin or of a kubelet
-      #   evict: {}
   steps:
     - taint: {}
     - replacePods: {}
       timeout: 5s
     - event: {name: node-lost, undoName: node-back}
-    - after: 1m  # longer than your nodes can pause or disconnect
-      evict: {}
   mode: Observe

@@ -21,9 +21,8 @@ spec:
         {{- end }}
         app.kubernetes.io/name: kserf-operator
         app.kubernetes.io/part-of: kserf
-      {{- with .Values.operator.podAnnotations }}
-      annotations: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      annotations:
+        {{- merge (dict) .Values.operator.podAnnotations (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp") | toYaml | nindent 8 }}
     spec:
       {{- include "kserf.podSettings" . | nindent 6 }}
       topologySpreadConstraints:

@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -61,8 +62,13 @@ final class HealingController {
   private static final Duration MALFORMED_REMINDER = Duration.ofMinutes(10);
   private static final Duration SOON = Duration.ofMillis(200);
 
-  private static final Duration FOLLOW_UP_WHEN_BACK = Duration.ofSeconds(2);
-  private static final Duration FOLLOW_UP_WHILE_AWAY = Duration.ofSeconds(10);
+  /** An old pod has to be deleted soon after its replacement is ready, before its node is back. */
+  private static final Duration FOLLOW_UP_WHILE_DETACHED = Duration.ofSeconds(1);
+
+  private static final Duration FOLLOW_UP_OTHERWISE = Duration.ofSeconds(5);
+
+  /** If many nodes are lost, their pods are read less often, to protect the API server. */
+  private static final Duration FOLLOW_UP_PER_LOST_NODE = Duration.ofMillis(200);
 
   private final Supplier<Verdicts> verdicts;
   private final Leadership leadership;
@@ -180,8 +186,7 @@ final class HealingController {
   private HealingEffect advance(SerfHealing healing, Verdict verdict) {
     var decision = planner(healing).decide(verdict);
     if (decision.action().isEmpty()) {
-      return write(
-          healing, decision.status(), written -> followUp(written, verdict, decision.nextIn()));
+      return concludeAndFollowUp(healing, decision, verdict);
     }
     if (!leadership.isExclusive() || !hasCapacity) {
       return new Wait(SOON);
@@ -194,25 +199,55 @@ final class HealingController {
         started ->
             started.getSpec().controlPlane() && (!wasStarted || isAtFirstAttempt(started))
                 ? takeTurn(started, wasStarted, action, verdict)
-                : attempt(started, action, verdict, next -> conclude(started, next)));
+                : attempt(
+                    started,
+                    action,
+                    verdict,
+                    next ->
+                        started.getSpec().steps().get(action.step()).replacePods() != null
+                            ? conclude(started, next)
+                            : concludeAndFollowUp(started, next, verdict)));
+  }
+
+  private HealingEffect concludeAndFollowUp(
+      SerfHealing healing, Decision decision, Verdict verdict) {
+    return write(
+        healing, decision.status(), written -> followUp(written, verdict, decision.nextIn()));
   }
 
   /**
-   * While the healing waits, even in a pause, its detached pods have to follow their Deployments.
+   * Continues the step {@code replacePods} while the healing waits. Even in a pause, its detached
+   * pods have to be deleted or reattached.
    */
   private HealingEffect followUp(SerfHealing healing, Verdict verdict, Duration pause) {
     var step = planner(healing).stepWithDetachedPods();
-    if (step.isEmpty() || pause.compareTo(SOON) <= 0 || !hasCapacity || !leadership.isExclusive()) {
+    if (step.isEmpty() || pause.compareTo(SOON) <= 0) {
       return new Wait(pause);
     }
+    if (!hasCapacity || !leadership.isExclusive()) {
+      return new Wait(SOON);
+    }
     var request = requestFor(healing, step.getAsInt(), verdict);
-    var sooner =
-        Collections.min(
-            List.of(pause, request.isNodeBack() ? FOLLOW_UP_WHEN_BACK : FOLLOW_UP_WHILE_AWAY));
     return new Attempt(
-        Operation.FOLLOW_UP,
-        request,
-        outcome -> new Wait(outcome instanceof StepOutcome.Completed ? pause : sooner));
+        Operation.FOLLOW_UP, request, outcome -> afterFollowUp(request, outcome, pause));
+  }
+
+  private HealingEffect afterFollowUp(StepRequest request, StepOutcome outcome, Duration pause) {
+    var healing = request.healing();
+    var status = healing.getStatus();
+    boolean isSettled = outcome instanceof StepOutcome.Completed;
+    if (outcome instanceof StepOutcome.Completed(_, var detail, var pods) && pods.isPresent()) {
+      status = planner(healing).afterFollowUp(request.index(), detail, pods.get());
+      isSettled = pods.get().detached() == 0;
+    }
+    var interval =
+        Collections.max(
+            List.of(
+                isSettled ? FOLLOW_UP_OTHERWISE : FOLLOW_UP_WHILE_DETACHED,
+                FOLLOW_UP_PER_LOST_NODE.multipliedBy(request.lostNodes().size())));
+    long millis =
+        Math.clamp(pause.toMillis(), FOLLOW_UP_WHILE_DETACHED.toMillis(), interval.toMillis());
+    return write(healing, status, _ -> new Wait(Duration.ofMillis(millis)));
   }
 
   private static boolean isAtFirstAttempt(SerfHealing healing) {
@@ -271,6 +306,8 @@ final class HealingController {
         healing,
         index,
         verdict instanceof Diagnosed found && isNodeBack(healing, found),
+        planner(healing).downFor(index, verdict),
+        verdict instanceof Diagnosed found ? found.lostNodes() : Set.of(),
         Objects.requireNonNull(step.operationStartTime()),
         () ->
             verdict instanceof Diagnosed diagnosed

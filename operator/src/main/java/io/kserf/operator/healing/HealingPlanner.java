@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepPhase;
@@ -17,6 +18,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.traffic.PodChanges;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.conditions.Conditions;
 import io.kserf.operator.kubernetes.conditions.Durations;
@@ -25,10 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -75,20 +79,24 @@ final class HealingPlanner {
    * @param policy the current spec of the policy
    * @param waitingSince since when the node has been away without a block; empty if it is not away
    * @param observedAt when the evidence was collected
+   * @param lostNodes all nodes whose pods cannot be relied on
+   * @param unmarked the pods of the node that were not marked not ready
    */
   record Diagnosed(
       SerfHealingPolicySpec policy,
       NodeHealth node,
       Optional<Blocker> blocker,
       Optional<Instant> waitingSince,
-      Instant observedAt)
+      Instant observedAt,
+      Set<String> lostNodes,
+      List<SkippedPods> unmarked)
       implements Verdict {}
 
   /** The operations on a step. */
   enum Operation {
     EXECUTE,
     UNDO,
-    /** Adapts a step that has run to later changes. The status does not record it. */
+    /** Executes {@code replacePods} again, because its pods and their replacements change. */
     FOLLOW_UP,
     /** Stops a step whose Node is gone. */
     CANCEL
@@ -172,6 +180,9 @@ final class HealingPlanner {
   private Decision decide(Diagnosed verdict) {
     var node = verdict.node();
     status.diagnosis(node.diagnosis());
+    if (!verdict.unmarked().isEmpty()) {
+      setSkippedPods(PodChanges.ACTION, verdict.unmarked());
+    }
     boolean isPaused =
         verdict.blocker().filter(blocker -> blocker.rule() == BlockedBy.PAUSED).isPresent();
 
@@ -184,12 +195,13 @@ final class HealingPlanner {
     if (node.upSince().isPresent()) {
       return recover(node.upSince().get(), verdict.policy().recovery().stableFor());
     }
-    repeatStepsOfEarlierAbsence(node);
+    repeatFenceOfEarlierAbsence(node);
     var next = first(HealingPlanner::isToBeDone);
     if (next.isEmpty()) {
-      return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
-    }
-    if (node.diagnosis() != healing.getSpec().diagnosis()) {
+if (node.diagnosis() == Diagnosis.INSUFFICIENT_DATA) { return waitFor("InsufficientData", node.finding().evidence(), RESYNC); }
+return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
+}
+if (node.diagnosis() != healing.getSpec().diagnosis()) {
       return waitFor("NotDown", node.finding().evidence(), RESYNC);
     }
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
@@ -202,24 +214,16 @@ final class HealingPlanner {
         .orElseGet(() -> advance(next.getAsInt(), verdict));
   }
 
-  /**
-   * When the node came back, the fence's taint was removed, and replacements that were not ready
-   * were cancelled.
-   */
-  private void repeatStepsOfEarlierAbsence(NodeHealth node) {
+  /** When the node came back, the fence's taint was removed. */
+  private void repeatFenceOfEarlierAbsence(NodeHealth node) {
     for (int i = 0; i < steps.size(); i++) {
       var step = progress.get(i);
       boolean hasEnded = step.phase() == StepPhase.DONE || step.phase() == StepPhase.FAILED;
-      if (!hasEnded
-          || node.diagnosis() != healing.getSpec().diagnosis()
-          || startedDuringAbsence(step, node)) {
-        continue;
-      }
-      if (steps.get(i).fence() != null) {
+      if (steps.get(i).fence() != null
+          && hasEnded
+          && node.diagnosis() == healing.getSpec().diagnosis()
+          && !startedDuringAbsence(step, node)) {
         progress.set(i, pending(steps.get(i)));
-      } else if (steps.get(i).replacePods() != null) {
-        // Some pods may still be detached, and a pending step would not be undone.
-        progress.set(i, StepStatus.of(step.name(), StepPhase.RUNNING, now));
       }
     }
   }
@@ -241,9 +245,7 @@ final class HealingPlanner {
 
   private Decision advance(int index, Diagnosed verdict) {
     var step = steps.get(index);
-    if (IntStream.range(0, index)
-        .anyMatch(
-            i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED)) {
+    if (followsFailedFence(index)) {
       return skip(index, StepPhase.FAILED, "skipped, because the fence has not released the node");
     }
     boolean isDryRun = healing.getSpec().mode() == Mode.OBSERVE;
@@ -331,11 +333,53 @@ final class HealingPlanner {
         : finish(HealingOutcome.NODE_GONE);
   }
 
-  /** Returns the step {@code replacePods} if it has run and has not been undone. */
+  /** Returns the last step {@code replacePods} that has run and has not been undone. */
   OptionalInt stepWithDetachedPods() {
     return IntStream.range(0, steps.size())
         .filter(i -> steps.get(i).replacePods() != null && isToBeUndone(progress.get(i)))
-        .findFirst();
+        .max();
+  }
+
+  /**
+   * Returns how long the node has had the healing's diagnosis while Kserf was free to act. The
+   * result is empty if the step must not act on further pods now, for the same reasons for which it
+   * could not start.
+   */
+  Optional<Duration> downFor(int index, Verdict verdict) {
+    if (!(verdict instanceof Diagnosed diagnosed)
+        || diagnosed.node().diagnosis() != healing.getSpec().diagnosis()
+        || diagnosed.policy().mode() != Mode.ENFORCE
+        || diagnosed.blocker().filter(blocker -> blocker.holds(steps.get(index))).isPresent()
+        || !diagnosed.node().isAwayFor(StepDelays.of(steps, index), diagnosed.observedAt())
+        || followsFailedFence(index)) {
+      return Optional.empty();
+    }
+    var elapsed = Duration.between(diagnosed.waitingSince().orElseThrow(), diagnosed.observedAt());
+    return Optional.of(elapsed.isNegative() ? Duration.ZERO : elapsed);
+  }
+
+  private boolean followsFailedFence(int index) {
+    return IntStream.range(0, index)
+        .anyMatch(i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED);
+  }
+
+  /** Returns the status with the result of a follow-up. */
+  SerfHealingStatus afterFollowUp(int index, String detail, StepOutcome.PodReport pods) {
+    var step = progress.get(index);
+    setSkippedPods(step.name(), pods.skipped());
+    if (pods.detached() > 0) {
+      progress.set(
+          index, new StepStatus(step.name(), StepPhase.DONE, detail, step.startTime(), null, true));
+    }
+    return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
+  }
+
+  private void setSkippedPods(String action, List<SkippedPods> pods) {
+    var all = new ArrayList<>(status.skippedPods());
+    all.removeIf(entry -> entry.action().equals(action));
+    all.addAll(pods);
+    all.sort(Comparator.comparing(SkippedPods::action));
+    status.skippedPods(all);
   }
 
   private Decision undo(Operation operation, int index) {
@@ -358,6 +402,9 @@ final class HealingPlanner {
     var elapsed = Duration.between(Objects.requireNonNull(step.operationStartTime()), now);
     var timeout = Durations.parse(steps.get(index).timeout());
     var detail = outcome.detail();
+    if (outcome instanceof StepOutcome.Completed(_, _, var pods) && pods.isPresent()) {
+      setSkippedPods(step.name(), pods.get().skipped());
+    }
     var state =
         outcome instanceof StepOutcome.Completed completed ? completed.state() : step.phase();
     if (state == step.phase()

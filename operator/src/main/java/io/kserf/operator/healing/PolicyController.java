@@ -8,13 +8,13 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
-import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.pods.SkipReason;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.DiffableMap;
@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -242,8 +243,9 @@ final class PolicyController {
     var relevant = relevant(findings, own);
     var uids = relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet());
     blockedUntil.keySet().removeIf(key -> !uids.contains(key.nodeUid()));
+    var lostNodes = findings.lostNodes();
     for (var health : relevant) {
-      verdicts.putAll(verdictsOf(health, spec, budget, findings, isNewMode));
+      verdicts.putAll(verdictsOf(health, spec, budget, findings, lostNodes, isNewMode));
       var key =
           new HealingKey(
               health.uid(),
@@ -285,6 +287,7 @@ final class PolicyController {
       SerfHealingPolicySpec spec,
       HealingBudget budget,
       Findings findings,
+      Set<String> lostNodes,
       boolean isNewMode) {
     var verdicts = new HashMap<HealingKey, HealingPlanner.Diagnosed>();
     for (var diagnosis : List.of(Diagnosis.NODE_DOWN, Diagnosis.DEGRADED)) {
@@ -300,7 +303,13 @@ final class PolicyController {
       verdicts.put(
           key,
           new HealingPlanner.Diagnosed(
-              spec, node, blocker, waitingSince, findings.confirmedAt(node)));
+              spec,
+              node,
+              blocker,
+              waitingSince,
+              findings.confirmedAt(node),
+              lostNodes,
+              podReadiness.skippedOn(node.name())));
     }
     return verdicts;
   }
@@ -349,11 +358,12 @@ final class PolicyController {
   }
 
   private static boolean mayGetStep(SerfHealingPolicySpec spec, @Nullable SerfHealing healing) {
-    var progress =
-        healing == null ? List.<StepStatus>of() : HealingPlanner.statusOf(healing).steps();
-    return progress.isEmpty()
-        ? !spec.steps().isEmpty()
-        : progress.stream().anyMatch(HealingPlanner::isToBeDone);
+    if (healing == null || HealingPlanner.statusOf(healing).steps().isEmpty()) {
+      return !spec.steps().isEmpty();
+    }
+    var status = healing.getStatus();
+    return status.steps().stream().anyMatch(HealingPlanner::isToBeDone)
+        || status.skippedPods().stream().anyMatch(SkipReason.OTHER_PODS_WORK::isReasonOf);
   }
 
   /** A node is most likely to come back just when a block ends, so its delay starts again. */

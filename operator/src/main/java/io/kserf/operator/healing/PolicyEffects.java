@@ -206,9 +206,14 @@ final class PolicyEffects implements PolicyController.Effects {
 
   @Override
   public void write(
-      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> then) {
+      String node,
+      PodReadiness.Scope scope,
+      Set<String> lostNodes,
+      Consumer<PodReadiness.Result> then) {
     runner.perform(
-        () -> shared.pods().write(node, scope, lostNodes), e -> List.of(e.toString()), then);
+        () -> shared.pods().write(node, scope, lostNodes),
+        e -> PodReadiness.Result.of(List.of(e.toString())),
+        then);
   }
 
   /** A conflict means that an earlier request has succeeded. */

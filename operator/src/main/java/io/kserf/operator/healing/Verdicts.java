@@ -63,7 +63,9 @@ record Verdicts(Map<String, Report> reports) {
   }
 
   private static Object essence(Verdict verdict) {
-    return verdict instanceof Diagnosed(var policy, var health, var blocker, var waitingSince, _)
+    return verdict
+            instanceof
+            Diagnosed(var policy, var health, var blocker, var waitingSince, _, _, var unmarked)
         ? List.of(
             policy,
             blocker,
@@ -72,6 +74,7 @@ record Verdicts(Map<String, Report> reports) {
             health.awaySince(),
             waitingSince.filter(_ -> blocker.isEmpty()),
             health.upSince(),
+            unmarked,
             health.node().getSpec())
         : verdict;
   }

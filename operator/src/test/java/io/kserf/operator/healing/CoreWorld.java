@@ -328,9 +328,12 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
 
   @Override
   public void write(
-      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> then) {
+      String node,
+      PodReadiness.Scope scope,
+      Set<String> lostNodes,
+      Consumer<PodReadiness.Result> then) {
     podMarks.put(node, scope);
-    answers.add(() -> then.accept(List.of()));
+    answers.add(() -> then.accept(PodReadiness.Result.of(List.of())));
   }
 
   @Override

@@ -23,7 +23,7 @@ import java.time.Clock;
     importOptions = ImportOption.DoNotIncludeTests.class)
 class HealingArchitectureTest {
   private static final String CORE =
-      ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
+      ".*\\.((diagnosis|pods)\\.\\w+;?|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
           + "|Verdicts|Pod(Readiness|Changes|Replacement)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome|Request)|HookRequest"
           + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|MethodRequests|TurnOff"
           + "|DegradedConditions|Healing(Key|Factory)|AbandonedLeases|PowerResult|VerifiedSecrets)(\\$.*)?";
@@ -31,7 +31,7 @@ class HealingArchitectureTest {
   /** The values and pure functions of the operator's other packages that the core may use. */
   private static final String PURE =
       ".*\\.(conditions\\.\\w+|membership\\.\\w+|Agent(Report|Reports|Sample)|PortProbeResult|Leadership"
-          + "|ClusterNode|DiffableMap|Digest|Json|ResourceNames|ResetReadiness|FencePreflight\\$Summary)(\\$.*)?";
+          + "|ClusterNode|DiffableMap|Digest|Json|PodMarks|ResourceNames|ResetReadiness|FencePreflight\\$Summary)(\\$.*)?";
 
   @ArchTest
   static final ArchRule theCoreUsesNoOtherPartOfTheOperator =

@@ -16,6 +16,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.steps.StepOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HealingPlannerTest {
@@ -46,7 +48,8 @@ class HealingPlannerTest {
   }
 
   private Verdict diagnosed(NodeHealth node) {
-    return new Diagnosed(policy.getSpec(), node, Optional.empty(), node.awaySince(), now);
+    return new Diagnosed(
+        policy.getSpec(), node, Optional.empty(), node.awaySince(), now, Set.of(), List.of());
   }
 
   private Verdict downSince(Instant since) {
@@ -92,7 +95,44 @@ class HealingPlannerTest {
   }
 
   @Test
-  void aStepAndAllLaterStepsWaitForAfter() {
+  void furtherPodsAreReplacedOnlyWhileTheStepCouldStart() {
+    use("steps: [{after: 10s, replacePods: {}}]");
+    now = START.plusSeconds(70);
+    var planner = new HealingPlanner(healing, now);
+    var node = Healings.lost("n1", Diagnosis.NODE_DOWN, START);
+    var blockEnd = Optional.of(START.plusSeconds(50));
+    var pause = Optional.of(new HealingBudget.Blocker(BlockedBy.PAUSED, ""));
+
+    assertThat(planner.downFor(0, downSince(START))).contains(Duration.ofSeconds(70));
+    assertThat(
+            planner.downFor(
+                0,
+                new Diagnosed(
+                    policy.getSpec(), node, Optional.empty(), blockEnd, now, Set.of(), List.of())))
+        .contains(Duration.ofSeconds(20));
+    assertThat(
+            planner.downFor(
+                0,
+                new Diagnosed(policy.getSpec(), node, pause, blockEnd, now, Set.of(), List.of())))
+        .isEmpty();
+    assertThat(planner.downFor(0, downSince(now.minusSeconds(9)))).isEmpty();
+    assertThat(planner.downFor(0, new HealingPlanner.Unknown())).isEmpty();
+    assertThat(planner.downFor(0, diagnosed(Healings.lost("n1", Diagnosis.PARTITIONED, START))))
+        .isEmpty();
+    policy = Healings.policy("mode: Observe");
+    assertThat(planner.downFor(0, downSince(START))).isEmpty();
+  }
+
+  @Test
+void aHealingThatLacksEvidenceDoesNotClaimToHaveHealed() {
+use("steps: [{cordon: {}}]");
+run(downSince(START));
+run(diagnosed(Healings.lost("n1", Diagnosis.INSUFFICIENT_DATA, START)));
+
+assertThat(healing.getStatus().condition("Ready").orElseThrow().reason()).isEqualTo("InsufficientData");
+}
+
+@Test void aStepAndAllLaterStepsWaitForAfter() {
     assertThat(run(downSince(START))).containsExactly("EXECUTE cordon");
     now = START.plusSeconds(29);
     assertThat(run(downSince(START))).isEmpty();
@@ -159,7 +199,9 @@ class HealingPlannerTest {
                     Healings.lost("n1", Diagnosis.NODE_DOWN, START),
                     Optional.of(storm),
                     Optional.of(START),
-                    now)))
+                    now,
+                    Set.of(),
+                    List.of())))
         .isEmpty();
     assertThat(healing.getStatus().blockedBy()).isEqualTo(BlockedBy.STORM);
   }
@@ -224,10 +266,16 @@ class HealingPlannerTest {
     var node = Healings.lost("n1", Diagnosis.NODE_DOWN, START);
     var blockEnd = Optional.of(START.plusSeconds(100));
     now = START.plusSeconds(129);
-    assertThat(run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now)))
+    assertThat(
+            run(
+                new Diagnosed(
+                    policy.getSpec(), node, Optional.empty(), blockEnd, now, Set.of(), List.of())))
         .containsExactly("EXECUTE cordon");
     now = START.plusSeconds(130);
-    assertThat(run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now)))
+    assertThat(
+            run(
+                new Diagnosed(
+                    policy.getSpec(), node, Optional.empty(), blockEnd, now, Set.of(), List.of())))
         .contains("EXECUTE evict");
   }
 
@@ -290,11 +338,15 @@ class HealingPlannerTest {
     var node = Healings.lost("n1", Diagnosis.NODE_DOWN, START);
     var blockEnd = Optional.of(START.plusSeconds(50));
     now = START.plusSeconds(55);
-    run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
+    run(
+        new Diagnosed(
+            policy.getSpec(), node, Optional.empty(), blockEnd, now, Set.of(), List.of()));
     assertThat(states()).containsExactly(StepPhase.RUNNING);
 
     now = START.plusSeconds(65);
-    run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
+    run(
+        new Diagnosed(
+            policy.getSpec(), node, Optional.empty(), blockEnd, now, Set.of(), List.of()));
     assertThat(states()).containsExactly(StepPhase.FAILED);
   }
 }

@@ -104,7 +104,20 @@ public final class LocalApiServer implements AutoCloseable {
             "--kubeconfig=" + kubeconfig(),
             "--leader-elect=false",
             "--secure-port=0",
+            "--kube-api-qps=200",
             "--controllers=" + String.join(",", names)));
+  }
+
+  /** Starts a kube-scheduler. The caller closes it. */
+  public LoggedProcess startScheduler() {
+    return LoggedProcess.start(
+        folder.resolve("kube-scheduler.log"),
+        Map.of("GOGC", GOGC),
+        List.of(
+            binaries.resolve("kube-scheduler").toString(),
+            "--kubeconfig=" + kubeconfig(),
+            "--leader-elect=false",
+            "--secure-port=0"));
   }
 
   /** Kills the API server, but not etcd. */

@@ -44,11 +44,11 @@ public record HealingStep(
     @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
         @Nullable UserEventStep event,
     @JsonPropertyDescription(
-            "Starts replacements for the node's pods of Deployments, and keeps the old pods. When the node is back, each Deployment returns to its number of pods. The step skips Deployments with the strategy Recreate or with maxSurge 0, pods with volume claims, and pods with the label kserf.io/interchangeable=false.")
+            "Replaces the node's pods of Deployments as a rollout does: an old pod is deleted once its replacement is ready, and is kept if it works again first. Only pods that consent are replaced. The healing's status.skippedPods counts the others.")
         @Nullable ReplacePods replacePods,
     @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
-                + " PodDisruptionBudgets, and without pods of DaemonSets. If a budget forbids an"
+                + " PodDisruptionBudgets, and only if they consent. If a budget forbids an"
                 + " eviction, the operator tries again until the timeout.")
         @Nullable Eviction evict,
     @JsonPropertyDescription(
@@ -75,6 +75,8 @@ public record HealingStep(
             message = "timeout takes a duration such as 30s or 5m, from 1s to 24h")
         String timeout) {
   private static final String DEFAULT_TIMEOUT = "2m";
+  private static final String DELETE_EMPTY_DIR_DATA =
+      "Whether the step also applies to pods with an emptyDir on disk, whose data is then lost, as with kubectl drain --delete-emptydir-data. Default: false.";
 
   public HealingStep {
     timeout = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT);
@@ -220,7 +222,21 @@ public record HealingStep(
 
   /** Starts replacements for a node's pods. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record ReplacePods() implements Action {
+  public record ReplacePods(
+      @JsonPropertyDescription(
+              "A Deployment without a working pod gets replacements at once. All other pods are replaced when the node has been down for this long. Default: 1m.")
+          @Size(max = 18)
+          @ValidationRule(
+              value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
+              message = "otherPodsAfter takes a duration such as 30s or 2m, at most 24h")
+          String otherPodsAfter,
+      @JsonPropertyDescription(DELETE_EMPTY_DIR_DATA) @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+          boolean deleteEmptyDirData)
+      implements Action {
+    public ReplacePods {
+      otherPodsAfter = Objects.requireNonNullElse(otherPodsAfter, "1m");
+    }
+
     @Override
     public String title() {
       return "replacePods";
@@ -229,7 +245,10 @@ public record HealingStep(
 
   /** Evicts a node's pods. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Eviction() implements Action {
+  public record Eviction(
+      @JsonPropertyDescription(DELETE_EMPTY_DIR_DATA) @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+          boolean deleteEmptyDirData)
+      implements Action {
     @Override
     public String title() {
       return "evict";

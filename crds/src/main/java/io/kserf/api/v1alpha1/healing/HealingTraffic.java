@@ -70,11 +70,11 @@ public record HealingTraffic(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record MarkPodsNotReady(
       @JsonPropertyDescription(
-              "Whether pods are marked. Interchangeable pods, those of ReplicaSets and DaemonSets, are marked as soon as their node is unreachable, unless they are the last endpoints of a Service. The pod label kserf.io/interchangeable, true or false, overrides the choice by owner. Default: true.")
+              "Whether pods are marked. Only pods that are behind a Service and consent are marked. Those of ReplicaSets and DaemonSets, and those with the label kserf.io/interchangeable=true, are marked as soon as their node is unreachable, unless they are the last endpoints of a Service. Default: true.")
           @Default("true")
           Boolean enabled,
       @JsonPropertyDescription(
-              "How long the node must be down before all other pods are marked, unless it is fenced earlier. A Service without endpoints refuses requests, and operators of databases may fail over when a pod is not ready. Default: the delay of the first step that cannot be undone. If that step is a fence, or if there is no such step, the operator does not mark these pods.")
+              "How long the node must be down before last endpoints and the pods of other controllers are marked, unless it is fenced earlier. A Service without endpoints refuses requests, and operators of databases may fail over when a pod is not ready. Default: the delay of the first step that cannot be undone. If that step is a fence, or if there is no such step, the operator does not mark these pods.")
           @Size(max = 18)
           @ValidationRule(
               value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",

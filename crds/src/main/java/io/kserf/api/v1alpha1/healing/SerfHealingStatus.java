@@ -30,6 +30,10 @@ public record SerfHealingStatus(
     @JsonPropertyDescription("The progress of each step of the spec.") @Size(max = 8)
         List<StepStatus> steps,
     @JsonPropertyDescription(
+            "The node's pods that an action has left alone, counted by reason, as of the action's latest decision.")
+        @Size(max = 64)
+        List<SkippedPods> skippedPods,
+    @JsonPropertyDescription(
             "How the healing ended. Recovered: the node came back, and all steps are undone. NodeGone: the Node was deleted or replaced. Released: the policy no longer covers the node, and all steps are undone.")
         @Nullable HealingOutcome outcome,
     @JsonPropertyDescription("When the healing ended.") @Nullable Instant completionTime,
@@ -42,11 +46,33 @@ public record SerfHealingStatus(
 
   public SerfHealingStatus {
     steps = ImmutableCopies.of(steps);
+    skippedPods = ImmutableCopies.of(skippedPods);
     conditions = ImmutableCopies.of(conditions);
   }
 
   public static SerfHealingStatus empty() {
     return SerfHealingStatusBuilder.builder().build();
+  }
+
+  /** The pods that one action has left alone for one reason. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record SkippedPods(
+      @JsonPropertyDescription("The action: markPodsNotReady, replacePods or evict.") @Required
+          String action,
+      @JsonPropertyDescription("The reason in one word, such as EmptyDir.") @Required String reason,
+      @JsonPropertyDescription("The number of pods.") @Required int count,
+      @JsonPropertyDescription("Up to three of the pods, as namespace/name.")
+          @Size(max = MAX_EXAMPLES)
+          List<String> examples,
+      @JsonPropertyDescription(
+              "The reason as a sentence, with the setting that would change it, if any.")
+          @Required
+          String message) {
+    public static final int MAX_EXAMPLES = 3;
+
+    public SkippedPods {
+      examples = ImmutableCopies.of(examples);
+    }
   }
 
   /** The progress of one step. */

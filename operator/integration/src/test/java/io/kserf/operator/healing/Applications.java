@@ -13,6 +13,13 @@ final class Applications {
     this.healing = healing;
   }
 
+  /** Creates an interchangeable pod behind a Service that has another pod on node a. */
+  Pod sparePod(String name, String node) {
+    var pod = readyPod(name, node);
+    service(name, "", List.of(readyPod(name + "-other", "a"), pod));
+    return pod;
+  }
+
   /** Creates an interchangeable pod. */
   Pod readyPod(String name, String node) {
     return readyPod(name, node, true);

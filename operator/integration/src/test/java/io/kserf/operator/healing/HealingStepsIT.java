@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -50,16 +49,10 @@ class HealingStepsIT {
     healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 0s, evict: {}}]");
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
-    IntStream.range(0, KEPT).forEach(i -> pod("kept-" + i, Map.of("app", "kept")));
-    pod("last", Map.of());
-    var daemon =
-        new OwnerReferenceBuilder()
-            .withApiVersion("apps/v1")
-            .withKind("DaemonSet")
-            .withName("x")
-            .withUid("x")
-            .build();
-    pod("daemon", Map.of(), daemon);
+    IntStream.range(0, KEPT)
+        .forEach(i -> pod("kept-" + i, Map.of("app", "kept"), controller("ReplicaSet")));
+    pod("last", Map.of(), controller("ReplicaSet"));
+    pod("daemon", Map.of(), controller("DaemonSet"));
     healing.fixture.api.apply(
         """
         apiVersion: policy/v1
@@ -293,6 +286,10 @@ class HealingStepsIT {
         .inNamespace(healing.fixture.namespace)
         .list()
         .getItems();
+  }
+
+  private static OwnerReference controller(String kind) {
+    return new OwnerReference("apps/v1", false, true, kind, "x", "x");
   }
 
   private void pod(String name, Map<String, String> labels, OwnerReference... owners) {

@@ -48,8 +48,8 @@ class HealingWithoutLeadersIT {
   void aStandbyMarksOnlyThePodsOfTheLeadersNodeAndHealsOnceItLeads() {
     healing.policy(
         "heal", QUICK.replace("maxUnhealthy: 1", "maxUnhealthy: 2") + ", steps: [{cordon: {}}]");
-    apps.readyPod("beside-leader", "d");
-    apps.readyPod("elsewhere", "c");
+    apps.sparePod("beside-leader", "d");
+    apps.sparePod("elsewhere", "c");
     healing.stopOperator();
     var role = new Standby();
     var fixture = healing.fixture;
@@ -131,7 +131,7 @@ class HealingWithoutLeadersIT {
   @Test
   void podsThatAWebhookOnTheLostNodeProtectsAreNotReportedAsMarked() {
     healing.policy("heal", QUICK);
-    var pod = apps.readyPod("web", "d");
+    var pod = apps.sparePod("web", "d");
     var example =
         pod.edit()
             .withNewMetadata()

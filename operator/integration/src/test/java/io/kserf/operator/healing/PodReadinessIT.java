@@ -20,7 +20,7 @@ class PodReadinessIT {
   @Test
   void aLostNodesPodsAreNotReadyUntilItIsBack() {
     healing.policy("heal", QUICK);
-    apps.readyPod("web", "d");
+    apps.sparePod("web", "d");
 
     healing.die("d");
     healing.awaitPolicy(
@@ -44,7 +44,7 @@ class PodReadinessIT {
     apps.service("single", "", List.of(apps.readyPod("single", "d")));
     apps.service(
         "local", "internalTrafficPolicy: Local", List.of(other, apps.readyPod("local", "d")));
-    apps.readyPod("database", "d", false);
+    apps.service("database", "", List.of(other, apps.readyPod("database", "d", false)));
 
     healing.becomeUnreachable("d");
 
@@ -82,7 +82,7 @@ class PodReadinessIT {
     healing.awaitPolicy("heal", status -> !status.notReadyNodes().isEmpty());
     healing.stopOperator();
     healing.comeBack("d");
-    var version = apps.readyPod("new", "d").getMetadata().getResourceVersion();
+    var version = apps.sparePod("new", "d").getMetadata().getResourceVersion();
 
     healing.startOperator();
 

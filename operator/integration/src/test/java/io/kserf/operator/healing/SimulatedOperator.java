@@ -14,7 +14,6 @@ import io.kserf.operator.healing.ControlPlane.Kind;
 import io.kserf.operator.healing.diagnosis.Canary;
 import io.kserf.operator.healing.diagnosis.GrayFailure;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
-import io.kserf.operator.healing.traffic.LastEndpoints;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodChanges;
 import io.kserf.operator.healing.traffic.PodReadiness;
@@ -388,9 +387,13 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
 
     @Override
     public void write(
-        String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> then) {
+        String node,
+        PodReadiness.Scope scope,
+        Set<String> lostNodes,
+        Consumer<PodReadiness.Result> then) {
       Consumer<Optional<?>> finish =
-          answer -> andPass(then).accept(failureOf(answer).stream().toList());
+          answer ->
+              andPass(then).accept(PodReadiness.Result.of(failureOf(answer).stream().toList()));
       var pods =
           Optional.ofNullable(cluster.machines.get(node))
               .map(controlPlane::podsOn)
@@ -407,7 +410,9 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
             return PodChanges.of(
                 pods.stream().map(SimulatedPod::toPod).toList(),
                 scope,
-                LastEndpoints.of(services, slices, lostNodes));
+                Map.of(
+                    SimulatedPod.NAMESPACE, new PodChanges.Namespace(services, slices, List.of())),
+                lostNodes);
           },
           read ->
               read.ifPresentOrElse(

@@ -20,6 +20,8 @@ import java.util.List;
  * without Kserf, where only the kubelet and the controller-manager write it.
  */
 final class SimulatedPod {
+  static final String NAMESPACE = "default";
+
   final String service;
   final SimulatedMachine machine;
   final boolean isInterchangeable;
@@ -62,8 +64,11 @@ final class SimulatedPod {
   Pod toPod() {
     var owner = new OwnerReference();
     owner.setKind(isInterchangeable ? "ReplicaSet" : "StatefulSet");
+    owner.setController(true);
     var pod = new Pod();
     pod.setMetadata(new ObjectMeta());
+    pod.getMetadata().setNamespace(NAMESPACE);
+    pod.getMetadata().setName(uid());
     pod.getMetadata().setUid(uid());
     pod.getMetadata().setResourceVersion(Long.toString(version));
     pod.getMetadata().setOwnerReferences(List.of(owner));

@@ -127,6 +127,11 @@ public final class ApiServer implements AutoCloseable {
     return server.startControllers(names);
   }
 
+  /** See {@link LocalApiServer#startScheduler}. */
+  public LoggedProcess startScheduler() {
+    return server.startScheduler();
+  }
+
   /** A new proxy in front of this server. */
   public FaultyProxy newProxy() {
     return FaultyProxy.before(server.port());

@@ -3,6 +3,7 @@ package io.kserf.operator.healing.diagnosis;
 import io.kserf.operator.kubernetes.DiffableMap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,17 @@ public record Findings(
   /** The selected nodes among these, sorted by name. */
   public List<NodeHealth> of(Stream<String> names) {
     return names.distinct().sorted().map(byName::get).flatMap(Stream::ofNullable).toList();
+  }
+
+  /** The names of the nodes whose pods cannot be relied on, whether selected or not. */
+  public Set<String> lostNodes() {
+    var lost = new HashSet<>(lostElsewhere);
+    for (var node : examined) {
+      if (node.isUnhealthy()) {
+        lost.add(node.name());
+      }
+    }
+    return lost;
   }
 
   /** Counts the nodes whose members have a state other than {@code ALIVE}. */

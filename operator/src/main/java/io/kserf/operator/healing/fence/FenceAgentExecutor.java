@@ -64,7 +64,7 @@ final class FenceAgentExecutor {
     var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, Secrets.texts(secret));
     var job = job(request);
     var outcome = jobs.execute(job, request);
-    if (outcome instanceof StepOutcome.Completed(var state, _) && state == StepPhase.DONE) {
+    if (outcome instanceof StepOutcome.Completed(var state, _, _) && state == StepPhase.DONE) {
       return PowerResult.of(action != PowerAction.TURN_OFF, digest, action != PowerAction.READ);
     }
     return jobs.failedContainer(job)

@@ -204,7 +204,7 @@ public final class FenceController {
         hook,
         pass.request("hook", pass.status.hookStartTime(), mayAct),
         outcome -> {
-          if (outcome instanceof StepOutcome.Completed(var state, var detail)) {
+          if (outcome instanceof StepOutcome.Completed(var state, var detail, _)) {
             pass.status.hookMessage(state == StepPhase.DONE ? "succeeded" : "failed: " + detail);
           } else if (pass.hasTimedOut(pass.status.hookStartTime())) {
             pass.status.hookMessage("timed out: " + outcome.detail());

@@ -140,7 +140,7 @@ public final class FenceExecutor {
   /** Returns the result for a Job or webhook whose success means that the machine is off. */
   static PowerResult resultOf(StepOutcome outcome) {
     return switch (outcome) {
-      case StepOutcome.Completed(var state, var detail) ->
+      case StepOutcome.Completed(var state, var detail, _) ->
           state == StepPhase.DONE
               ? PowerResult.of(false, "", true)
               : PowerResult.of(PowerResult.Kind.FAILED, detail, true);

@@ -114,15 +114,9 @@ final class PodReleaseExecutor {
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
     PodRequests.patchStatus(pod, Json.write(failed), client);
-    UrgentRequests.send(
-        () ->
-            client.raw(
-                "/api/v1/namespaces/%s/pods/%s"
-                    .formatted(metadata.getNamespace(), metadata.getName()),
-                "DELETE",
-                new DeleteOptionsBuilder()
+    PodRequests.delete(pod, new DeleteOptionsBuilder()
                     .withGracePeriodSeconds(0L)
                     .withNewPreconditions(null, metadata.getUid())
-                    .build()));
+                    .build(), client);
   }
 }

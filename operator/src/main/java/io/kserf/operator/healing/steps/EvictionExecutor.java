@@ -1,12 +1,15 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.operator.healing.pods.PodConsent;
+import io.kserf.operator.healing.pods.Pods;
+import io.kserf.operator.healing.pods.SkipReason;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.conditions.Listing;
@@ -14,16 +17,14 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * Evicts a node's pods, as {@code kubectl drain} does: with the Eviction API, which respects
- * PodDisruptionBudgets. Pods of DaemonSets and static pods stay. A pod counts as gone once its
- * eviction is accepted: on a dead node no kubelet confirms it.
+ * Evicts the pods of a node that consent to it, as {@code kubectl drain} does: with the Eviction
+ * API, which respects PodDisruptionBudgets. A pod counts as gone once its eviction is accepted: on
+ * a dead node no kubelet confirms it.
  */
 final class EvictionExecutor implements StepExecutor {
   /**
@@ -36,18 +37,40 @@ final class EvictionExecutor implements StepExecutor {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
   private static final int MAX_NAMES_LISTED = 3;
-  private static final String STATIC_POD_ANNOTATION = "kubernetes.io/config.mirror";
-  private static final Set<String> FINISHED_PHASES = Set.of("Succeeded", "Failed");
 
+  private final HealingStep.Eviction step;
   private final KubernetesClient client;
 
-  EvictionExecutor(KubernetesClient client) {
+  EvictionExecutor(HealingStep.Eviction step, KubernetesClient client) {
+    this.step = step;
     this.client = client;
   }
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var pods = podsToEvict(request.node());
+    var pods = new ArrayList<Pod>();
+    var skipped = new HashMap<String, SkipReason>();
+    var workloads = new WorkloadReader(client, request);
+    for (var pod : PodRequests.podsOn(request.node(), PodRequests.podsWithConsent(client))) {
+      if (!Pods.isActive(pod)) {
+        continue;
+      }
+      var objection =
+          PodConsent.objectionToMove(
+              pod, () -> workloads.deploymentOf(pod), step.deleteEmptyDirData());
+      if (objection.isPresent()) {
+        skipped.put(ResourceNames.pathOf(pod), objection.get());
+      } else {
+        pods.add(pod);
+      }
+    }
+    // In a random order, pods that cannot be evicted do not block the others.
+    Collections.shuffle(pods);
+    return evictAll(
+        pods, new StepOutcome.PodReport(SkipReason.count(step.title(), skipped), 0), request);
+  }
+
+  private StepOutcome evictAll(List<Pod> pods, StepOutcome.PodReport report, StepRequest request) {
     if (request.isOutdated()) {
       return StepRequest.OUTDATED;
     }
@@ -64,35 +87,13 @@ final class EvictionExecutor implements StepExecutor {
     }
     if (refusals.isEmpty()) {
       return pods.size() <= tried
-          ? StepOutcome.completed(StepPhase.DONE)
+          ? new StepOutcome.Completed(StepPhase.DONE, "", Optional.of(report))
           : new StepOutcome.Running(
               "%d pods are still to be evicted".formatted(pods.size() - tried));
     }
     return new StepOutcome.Retry(
         "%d pods cannot be evicted: %s"
             .formatted(refusals.size(), Listing.ofFirst(MAX_NAMES_LISTED, refusals, "; ")));
-  }
-
-  /**
-   * Returns the pods in random order, so that pods that cannot be evicted do not block the others.
-   */
-  private List<Pod> podsToEvict(String node) {
-    var pods =
-        PodRequests.podsOn(node, client).stream()
-            .filter(EvictionExecutor::isToBeEvicted)
-            .collect(Collectors.toCollection(ArrayList::new));
-    Collections.shuffle(pods);
-    return pods;
-  }
-
-  private static boolean isToBeEvicted(Pod pod) {
-    var meta = pod.getMetadata();
-    var owners = Optional.ofNullable(meta.getOwnerReferences()).orElse(List.of());
-    var annotations = Optional.ofNullable(meta.getAnnotations()).orElse(Map.of());
-    return meta.getDeletionTimestamp() == null
-        && !FINISHED_PHASES.contains(pod.getStatus().getPhase())
-        && !annotations.containsKey(STATIC_POD_ANNOTATION)
-        && owners.stream().map(OwnerReference::getKind).noneMatch("DaemonSet"::equals);
   }
 
   private void evict(Pod pod) {

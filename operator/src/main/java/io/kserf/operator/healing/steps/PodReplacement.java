@@ -2,195 +2,218 @@ package io.kserf.operator.healing.steps;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateRunning;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.operator.healing.traffic.PodChanges;
-import java.time.Instant;
+import io.kserf.operator.healing.pods.PodConsent;
+import io.kserf.operator.healing.pods.Pods;
+import io.kserf.operator.healing.pods.SkipReason;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The rules of the step {@code replacePods}. Pure.
+ * The rules of the step {@code replacePods}, which replaces a pod as a rollout does. Pure.
  *
- * <p>The step <em>detaches</em> a pod by moving its label {@code pod-template-hash} into an
- * annotation. The ReplicaSet no longer counts the pod and starts another, while the old pod stays
- * in its Services. The ReplicaSet remains the pod's owner, though not its controller, so deleting
- * the Deployment deletes the pod even if no operator runs.
- *
- * <p>To <em>reattach</em> the pod, the step restores the label. The ReplicaSet adopts the pod, and
- * deletes as many pods as exceed its current size, the unready ones first. Kserf itself deletes no
- * pod, and keeps no record apart from the annotation.
+ * <ol>
+ *   <li>The step <em>detaches</em> the pod by moving its label {@code pod-template-hash} into an
+ *       annotation. The ReplicaSet starts another pod, while the old pod stays in its Services. The
+ *       same write makes the Deployment the pod's controller, so that nothing else adopts the pod,
+ *       and PodDisruptionBudgets and garbage collection keep working.
+ *   <li>If the replacement is ready first, the step deletes the old pod, which never gets a new
+ *       request again.
+ *   <li>If the old pod works first, the step <em>reattaches</em> it. The ReplicaSet then has one
+ *       pod too many, and deletes the one that is not ready.
+ * </ol>
  */
 final class PodReplacement {
   static final String HASH_LABEL = "pod-template-hash";
   static final String HASH_ANNOTATION = "kserf.io/pod-template-hash";
-  static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
-  // These deletion costs are unusual enough to be told from a user's own.
-  private static final String DELETE_LAST = "2147480001";
-  private static final String DELETE_FIRST = "-2147480001";
+  /** Names the SerfHealing that has detached a pod. Other healings leave the pod to that one. */
+  static final String HEALING_ANNOTATION = "kserf.io/detached-by";
 
   private static final Pattern HASH = Pattern.compile("[a-z0-9]{1,63}");
 
   private PodReplacement() {}
 
+  /** The objects that the rules read besides the pod. */
+  interface Workloads {
+    Optional<ReplicaSet> replicaSetOf(Pod pod);
+
+    Optional<Deployment> deploymentOf(Pod pod);
+
+    Replicas replicasOf(ReplicaSet replicaSet);
+
+    /** Returns nothing if the namespace has too many Services to read. */
+    Optional<List<Service>> servicesIn(String namespace);
+  }
+
+  /** Counts the pods of a ReplicaSet and of its Deployment, without keeping them in memory. */
+  static final class Replicas {
+    private final ReplicaSet replicaSet;
+    private final StepRequest request;
+
+    /** Whether a pod of the Deployment, of any revision, is ready on a node that is not lost. */
+    private boolean hasWorkingPod;
+
+    /** The number of new pods that the ReplicaSet wants, and that do not work yet. */
+    private int awaited;
+
+    Replicas(ReplicaSet replicaSet, StepRequest request) {
+      this.replicaSet = replicaSet;
+      this.request = request;
+      awaited = replicaSet.getSpec().getReplicas();
+    }
+
+    /** Counts a pod of the ReplicaSet's namespace. */
+    void add(Pod pod) {
+      var controller = Pods.controllerOf(pod);
+      if (!Pods.isActive(pod) || controller.isEmpty() || !isRevision(controller.get())) {
+        return;
+      }
+      var node = Objects.requireNonNullElse(pod.getSpec().getNodeName(), "");
+      boolean works = Pods.isReady(pod) && !request.lostNodes().contains(node);
+      hasWorkingPod |= works;
+      if (Pods.isControlledBy(pod, replicaSet)
+          && (works || Pods.isOlderThan(pod, request.healing()))) {
+        awaited--;
+      }
+    }
+
+    /** The names of a Deployment's ReplicaSets differ only in the hash at their end. */
+    private boolean isRevision(OwnerReference controller) {
+      return controller.getKind().equals("ReplicaSet")
+          && withoutHash(controller.getName())
+              .equals(withoutHash(ResourceNames.nameOf(replicaSet)));
+    }
+
+    private static String withoutHash(String name) {
+      return name.substring(0, name.lastIndexOf('-') + 1);
+    }
+  }
+
   /**
-   * A pod that has never run is skipped, because it may be a replacement that tolerates the node's
-   * taint. A replacement could not get a volume that is attached to the lost node.
+   * Returns why a pod is not replaced now. A replacement costs the old pod's memory and may preempt
+   * another pod, so only a Deployment that has lost its service gets one at once.
    */
-  static boolean isReplaceable(Pod pod) {
-    return isRunning(pod)
-        && hasController(pod)
-        && HASH.matcher(pod.getMetadata().getLabels().getOrDefault(HASH_LABEL, "")).matches()
-        && PodChanges.isInterchangeable(pod)
-        && pod.getSpec().getVolumes().stream()
-            .allMatch(
-                volume ->
-                    volume.getPersistentVolumeClaim() == null && volume.getEphemeral() == null);
-  }
-
-  /** Whether a rollout would also run more pods than the Deployment has replicas. */
-  static boolean allowsSurge(Deployment deployment) {
-    var rollingUpdate = deployment.getSpec().getStrategy().getRollingUpdate();
-    return rollingUpdate != null
-        && !String.valueOf(rollingUpdate.getMaxSurge().getValue()).matches("0+%?");
-  }
-
-  /** A Service from {@code kubectl expose pod} selects the label, and would lose the pod. */
-  static boolean selectsHashOf(Pod pod, Service service) {
-    return Objects.equals(
-        service.getSpec().getSelector().get(HASH_LABEL),
-        pod.getMetadata().getLabels().get(HASH_LABEL));
+  static Optional<SkipReason> reasonToSkip(Pod pod, Workloads workloads, StepRequest request) {
+    var step = Objects.requireNonNull(request.step().replacePods());
+    var objection =
+        PodConsent.objectionToMove(
+            pod, () -> workloads.deploymentOf(pod), step.deleteEmptyDirData());
+    if (objection.isPresent()) {
+      return objection;
+    }
+    var hash = pod.getMetadata().getLabels().getOrDefault(HASH_LABEL, "");
+    if (!HASH.matcher(hash).matches() || workloads.deploymentOf(pod).isEmpty()) {
+      return Optional.of(SkipReason.NO_DEPLOYMENT);
+    }
+    if (!Pods.isOlderThan(pod, request.healing())) {
+      return Optional.of(SkipReason.NEW_POD);
+    }
+    if (request.downFor().orElseThrow().compareTo(Durations.parse(step.otherPodsAfter())) < 0
+        && workloads.replicasOf(workloads.replicaSetOf(pod).orElseThrow()).hasWorkingPod) {
+      return Optional.of(SkipReason.OTHER_PODS_WORK);
+    }
+    var services = workloads.servicesIn(pod.getMetadata().getNamespace());
+    if (services.isEmpty()) {
+      return Optional.of(SkipReason.NAMESPACE_TOO_LARGE);
+    }
+    // The command kubectl expose pod creates such a Service.
+    if (services.get().stream()
+        .anyMatch(service -> hash.equals(service.getSpec().getSelector().get(HASH_LABEL)))) {
+      return Optional.of(SkipReason.SERVICE_SELECTS_HASH);
+    }
+    return Optional.empty();
   }
 
   /**
-   * Whether a detached pod is reattached before the step is undone. It must not outlive a rollout
-   * or a scale-down to zero. Once it works again, its Deployment must not wait for a replacement
-   * that may never become ready.
+   * Whether a detached pod is deleted, because its replacement works or its ReplicaSet has shrunk.
+   * A ReplicaSet keeps one detached pod for each new pod that it still awaits, and keeps all of
+   * them while its Deployment has no working pod.
+   *
+   * @param detached all pods that the healing has detached, those to keep first
    */
-  static boolean isDueEarly(Pod pod, ReplicaSet owner, boolean isNodeBack) {
-    int replicas = owner.getSpec().getReplicas();
-    int ready = Objects.requireNonNullElse(owner.getStatus().getReadyReplicas(), 0);
-    return replicas == 0 || (isNodeBack && PodChanges.isReady(pod) && ready < replicas);
+  static boolean isReplaced(Pod pod, List<Pod> detached, Workloads workloads) {
+    var replicaSet = workloads.replicaSetOf(pod);
+    if (replicaSet.isEmpty() || replicaSet.get().getSpec().getReplicas() == 0) {
+      return true;
+    }
+    var replicas = workloads.replicasOf(replicaSet.get());
+    var siblings =
+        detached.stream().filter(it -> it.hasOwnerReferenceFor(replicaSet.get())).toList();
+    return replicas.hasWorkingPod && siblings.indexOf(pod) >= replicas.awaited;
   }
 
-  /** Whether the step has annotated the pod. A forged value could never be restored as a label. */
-  static boolean isAnnotated(Pod pod) {
-    return HASH.matcher(annotation(pod, HASH_ANNOTATION)).matches();
+  /** Whether a detached pod that is not {@linkplain #isReplaced replaced} is reattached now. */
+  static boolean worksAgain(Pod pod, StepRequest request) {
+    return request.isNodeBack() && Pods.isReady(pod);
   }
 
+  /** A forged annotation that could never be restored as a label is ignored. */
   static boolean isDetached(Pod pod) {
-    return isAnnotated(pod) && !pod.getMetadata().getLabels().containsKey(HASH_LABEL);
+    return HASH.matcher(annotation(pod, HASH_ANNOTATION)).matches()
+        && !pod.getMetadata().getLabels().containsKey(HASH_LABEL);
   }
 
-  /** A ReplicaSet adopts only active pods. */
-  static boolean awaitsAdoption(Pod pod) {
-    return isRunning(pod) && !hasController(pod);
+  static boolean isDetachedBy(Pod pod, SerfHealing healing) {
+    return isDetached(pod)
+        && annotation(pod, HEALING_ANNOTATION).equals(ResourceNames.nameOf(healing));
   }
 
-  /** Returns a strategic merge patch, as the following methods do. */
-  static ObjectNode detach(Pod pod, ReplicaSet owner) {
+  /** Returns a strategic merge patch. */
+  static ObjectNode detach(Pod pod, Deployment deployment, SerfHealing healing) {
     var patch = patchOf(pod);
-    // A duplicate of this request must not arrive after the step has been undone.
-    patch.withObject("/metadata").put("resourceVersion", pod.getMetadata().getResourceVersion());
     patch.withObject("/metadata/labels").putNull(HASH_LABEL);
     patch
         .withObject("/metadata/annotations")
-        .put(HASH_ANNOTATION, pod.getMetadata().getLabels().get(HASH_LABEL));
-    patch
-        .withArray("/metadata/ownerReferences")
-        .addObject()
-        .put("uid", owner.getMetadata().getUid())
-        .put("controller", false);
+        .put(HASH_ANNOTATION, pod.getMetadata().getLabels().get(HASH_LABEL))
+        .put(HEALING_ANNOTATION, ResourceNames.nameOf(healing));
+    addOwner(patch, Pods.controllerOf(pod).orElseThrow().getUid()).put("controller", false);
+    addOwner(patch, deployment.getMetadata().getUid())
+        .put("apiVersion", deployment.getApiVersion())
+        .put("kind", deployment.getKind())
+        .put("name", ResourceNames.nameOf(deployment))
+        .put("controller", true);
     return patch;
   }
 
-  /**
-   * Among equally ready pods, the ReplicaSet is to keep the old one, which may have state in
-   * memory. It is to keep the replacement if the old pod only seems ready because its node cannot
-   * report, or if the old pod has restarted, as a leader does that has lost its Lease.
-   */
-  static ObjectNode reattach(Pod pod, boolean isNodeBack, Instant failureTime) {
-    var patch = withLabel(pod);
-    boolean isDispensable =
-        isNodeBack ? hasStartedSince(pod, failureTime) : PodChanges.isReady(pod);
-    if (!hasCostOfUser(pod)) {
-      patch
-          .withObject("/metadata/annotations")
-          .put(DELETION_COST, isDispensable ? DELETE_FIRST : DELETE_LAST);
-    }
-    return patch;
-  }
-
-  private static boolean hasStartedSince(Pod pod, Instant time) {
-    return pod.getStatus().getContainerStatuses().stream()
-        .flatMap(
-            container ->
-                Optional.ofNullable(container.getState())
-                    .map(ContainerState::getRunning)
-                    .map(ContainerStateRunning::getStartedAt)
-                    .stream())
-        .anyMatch(start -> Instant.parse(start).isAfter(time));
-  }
-
-  /**
-   * If several policies have run the step on one Node, the last one to undo it reattaches the pods.
-   */
-  static boolean isNeededBy(SerfHealing other, SerfHealing undoing) {
-    var title = new HealingStep.ReplacePods().title();
-    return other.getSpec().node().equals(undoing.getSpec().node())
-        && other.getStatus() != null
-        && other.getStatus().steps().stream()
-            .anyMatch(step -> step.name().equals(title) && step.phase() == StepPhase.DONE);
-  }
-
-  /** Removes the step's annotations, and restores the label if that has not happened yet. */
-  static ObjectNode cleanUp(Pod pod) {
-    var patch = withLabel(pod);
-    var annotations = patch.withObject("/metadata/annotations").putNull(HASH_ANNOTATION);
-    if (!hasCostOfUser(pod)) {
-      annotations.putNull(DELETION_COST);
-    }
-    return patch;
-  }
-
-  private static ObjectNode withLabel(Pod pod) {
+  /** Returns the strategic merge patch that undoes {@link #detach}. */
+  static ObjectNode reattach(Pod pod, ReplicaSet replicaSet) {
     var patch = patchOf(pod);
-    if (isDetached(pod)) {
-      patch.withObject("/metadata/labels").put(HASH_LABEL, annotation(pod, HASH_ANNOTATION));
+    patch.withObject("/metadata/labels").put(HASH_LABEL, annotation(pod, HASH_ANNOTATION));
+    patch.withObject("/metadata/annotations").putNull(HASH_ANNOTATION).putNull(HEALING_ANNOTATION);
+    addOwner(patch, replicaSet.getMetadata().getUid()).put("controller", true);
+    for (var owner : pod.getMetadata().getOwnerReferences()) {
+      if (owner.getKind().equals("Deployment")) {
+        addOwner(patch, owner.getUid()).put("$patch", "delete");
+      }
     }
     return patch;
   }
 
+  /** The version keeps a late duplicate of the request from undoing a later decision. */
   private static ObjectNode patchOf(Pod pod) {
     var patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
+    patch
+        .putObject("metadata")
+        .put("uid", pod.getMetadata().getUid())
+        .put("resourceVersion", pod.getMetadata().getResourceVersion());
     return patch;
   }
 
-  private static boolean hasCostOfUser(Pod pod) {
-    return !List.of("", DELETE_FIRST, DELETE_LAST).contains(annotation(pod, DELETION_COST));
+  private static ObjectNode addOwner(ObjectNode patch, String uid) {
+    return patch.withArray("/metadata/ownerReferences").addObject().put("uid", uid);
   }
 
   private static String annotation(Pod pod, String key) {
     return pod.getMetadata().getAnnotations().getOrDefault(key, "");
-  }
-
-  private static boolean isRunning(Pod pod) {
-    return "Running".equals(pod.getStatus().getPhase()) && !pod.isMarkedForDeletion();
-  }
-
-  private static boolean hasController(Pod pod) {
-    return pod.getMetadata().getOwnerReferences().stream()
-        .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()));
   }
 }

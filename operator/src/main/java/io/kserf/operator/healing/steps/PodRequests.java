@@ -1,9 +1,11 @@
 package io.kserf.operator.healing.steps;
 
+import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.operator.healing.pods.PodConsent;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
@@ -27,7 +29,6 @@ public final class PodRequests {
   private static final Fields FIELDS =
       Fields.of(
           "metadata.annotations.kubernetes.io/config.mirror",
-          "metadata.labels.kserf.io/interchangeable",
           "metadata.ownerReferences.kind",
           "metadata.deletionGracePeriodSeconds",
           "spec.nodeName",
@@ -41,6 +42,16 @@ public final class PodRequests {
           "status.conditions.type",
           "status.conditions.status",
           "status.conditions.reason");
+
+  /** These fields are separate, so that a pod with very many volumes cannot hide from a fence. */
+  private static final Fields WITH_CONSENT =
+      FIELDS
+          .and(PodConsent.POD_FIELDS)
+          .and(
+              List.of(
+                  "metadata.labels." + PodReplacement.HASH_LABEL,
+                  "metadata.annotations." + PodReplacement.HASH_ANNOTATION,
+                  "metadata.annotations." + PodReplacement.HEALING_ANNOTATION));
 
   /**
    * Limits the concurrent requests for all nodes together, because many nodes may be lost at once.
@@ -83,6 +94,19 @@ public final class PodRequests {
   /** The pods of all namespaces, with only the fields that healing reads. */
   public static StreamingClient<Pod> pods(KubernetesClient client) {
     return StreamingClient.of(client, Pod.class, FIELDS);
+  }
+
+  /** Like {@link #pods}, with the fields that marks, replacements and evictions need too. */
+  public static StreamingClient<Pod> podsWithConsent(KubernetesClient client) {
+    return StreamingClient.of(client, Pod.class, WITH_CONSENT);
+  }
+
+  /** Deletes a pod in an urgent request. The options must have the pod's UID as a precondition. */
+  public static void delete(Pod pod, DeleteOptions options, KubernetesClient client) {
+    var metadata = pod.getMetadata();
+    var path =
+        "/api/v1/namespaces/%s/pods/%s".formatted(metadata.getNamespace(), metadata.getName());
+    UrgentRequests.send(() -> client.raw(path, "DELETE", options));
   }
 
   private void send(Pod pod, Consumer<Pod> request, Collection<String> refusals) {

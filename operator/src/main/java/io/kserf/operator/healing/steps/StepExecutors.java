@@ -42,10 +42,9 @@ public final class StepExecutors {
     return retryIfRefused(() -> executorOf(request, client).undo(request));
   }
 
-  /** Follows up on the step {@code replacePods}. The outcome is complete if no pod is detached. */
+  /** Executes the step {@code replacePods} again. Its detached pods need no evidence. */
   public StepOutcome followUp(StepRequest request, KubernetesClient client) {
-    return retryIfRefused(
-        () -> new PodReplacementExecutor(client, podRequests, replacements).followUp(request));
+    return retryIfRefused(() -> executorOf(request, client).execute(request));
   }
 
   /**
@@ -76,7 +75,7 @@ public final class StepExecutors {
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
       case HealingStep.ReplacePods _ ->
           new PodReplacementExecutor(client, podRequests, replacements);
-      case HealingStep.Eviction _ -> new EvictionExecutor(client);
+      case HealingStep.Eviction eviction -> new EvictionExecutor(eviction, client);
       case HealingStep.DeleteMachine _ -> new MachineExecutor(client);
       case HealingJob job -> new JobStep(job, new JobExecutor(client));
       case HealingWebhook webhook ->

@@ -1,7 +1,10 @@
 package io.kserf.operator.healing.steps;
 
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** The outcome of one attempt to execute a step, or to undo it. */
 public sealed interface StepOutcome {
@@ -10,8 +13,21 @@ public sealed interface StepOutcome {
    * The step is finished.
    *
    * @param detail the text for the status; may be empty
+   * @param pods empty unless the step has decided about each pod of the node
    */
-  record Completed(StepPhase state, String detail) implements StepOutcome {}
+  record Completed(StepPhase state, String detail, Optional<PodReport> pods)
+      implements StepOutcome {
+    public Completed(StepPhase state, String detail) {
+      this(state, detail, Optional.empty());
+    }
+  }
+
+  /**
+   * What a step has done with the pods of a node.
+   *
+   * @param detached the number of pods that may still have to be deleted or reattached
+   */
+  record PodReport(List<SkippedPods> skipped, int detached) {}
 
   /**
    * The attempt has failed, and is repeated until the step's timeout.

@@ -6,9 +6,12 @@ import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.conditions.Durations;
 import io.kserf.operator.kubernetes.leadership.Leadership;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -17,6 +20,9 @@ import java.util.function.Supplier;
  *
  * @param index the index of the step in its healing
  * @param isNodeBack whether the node shows signs of life
+ * @param downFor how long the node has had the healing's diagnosis while Kserf was free to act;
+ *     empty if the step must not act on further pods now
+ * @param lostNodes the nodes whose pods do not count as working
  * @param startTime when the step started, as recorded in the status
  * @param observedAt supplies when the latest evidence that allows the step was collected
  * @param leadership the leadership of the operator that runs the step
@@ -26,6 +32,8 @@ public record StepRequest(
     SerfHealing healing,
     int index,
     boolean isNodeBack,
+    Optional<Duration> downFor,
+    Set<String> lostNodes,
     Instant startTime,
     Supplier<Instant> observedAt,
     Leadership leadership,

@@ -93,12 +93,13 @@ final class EndpointReadiness {
     var fields =
         Fields.of(
             "spec.publishNotReadyAddresses",
+            "spec.sessionAffinity",
             "spec.internalTrafficPolicy",
             "spec.externalTrafficPolicy");
     return StreamingClient.of(client, Service.class, fields).inNamespace(namespace);
   }
 
-  /** Lists Services or EndpointSlices; empty if they exceed {@link TenantLimits#ENDPOINTS}. */
+  /** Lists a namespace's objects; empty if they exceed {@link TenantLimits#ENDPOINTS}. */
   static <R extends HasMetadata> Optional<List<R>> list(StreamingClient<R> objects) {
     return UrgentRequests.send(
         () -> objects.fromCache().listUpTo(TenantLimits.ENDPOINTS, EndpointReadiness::sizeOf));

@@ -1,100 +1,126 @@
 package io.kserf.operator.healing.traffic;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
-import io.fabric8.kubernetes.api.model.PodReadinessGate;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
+import io.kserf.operator.healing.pods.PodConsent;
+import io.kserf.operator.healing.pods.Pods;
+import io.kserf.operator.healing.pods.SkipReason;
+import io.kserf.operator.healing.traffic.PodReadiness.Scope;
+import io.kserf.operator.kubernetes.PodMarks;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * The pods of one node whose {@code Ready} condition has to be written. Pure.
+ * The pods of one node whose {@code Ready} condition has to be written. A pod is marked only if it
+ * consents, and only if the mark keeps requests away from it. Pure.
  *
  * @param toMark the pods to mark not ready
  * @param toRelease the pods to make ready again
+ * @param skipped the pods that stay ready, counted by reason
  */
-public record PodChanges(List<Pod> toMark, List<Pod> toRelease) {
-  private static final String INTERCHANGEABLE_LABEL = "kserf.io/interchangeable";
-  private static final Set<String> INTERCHANGEABLE_OWNERS = Set.of("ReplicaSet", "DaemonSet");
+public record PodChanges(List<Pod> toMark, List<Pod> toRelease, List<SkippedPods> skipped) {
+  /** The name of the action in a healing's status. */
+  public static final String ACTION = "markPodsNotReady";
 
-  /** The reason of a mark that lasts only while the pod is spare. */
-  private static final String SPARE_REASON = "SerfMemberUnreachable";
+  /** The objects of one namespace that decide what a mark would do. */
+  public record Namespace(
+      List<Service> services, List<EndpointSlice> slices, List<DaemonSet> daemonSets) {
 
-  /** The reason of a mark that lasts until the node is back, whatever other policies decide. */
-  private static final String FINAL_REASON = "SerfMemberFailed";
-
-  static final String READY = "Ready";
+    /** Returns the Services that choose this pod by its readiness. */
+    private List<Service> servicesOf(Pod pod) {
+      var names = new HashSet<String>();
+      for (var slice : slices) {
+        for (var endpoint : LastEndpoints.endpointsOf(slice)) {
+          if (pod.getMetadata().getUid().equals(LastEndpoints.podOf(endpoint))) {
+            names.add(LastEndpoints.serviceOf(slice));
+          }
+        }
+      }
+      return services.stream()
+          .filter(service -> names.contains(ResourceNames.nameOf(service)))
+          .filter(service -> !LastEndpoints.ignoresReadiness(service))
+          .toList();
+    }
+  }
 
   /**
    * Returns what a scope means for the pods of one node. {@code NONE} releases all marked pods. The
-   * scopes for spare pods release those that were spare and have become last endpoints.
+   * scopes for spare pods release the pods that are no longer spare.
    *
-   * @param lastEndpoints the UIDs of the {@link LastEndpoints}
+   * @param namespaces the namespaces of the {@linkplain #isCandidate candidates} by name, without
+   *     those that are too large to read
+   * @param lostNodes the nodes whose endpoints cannot be relied on
    */
-  public static PodChanges of(List<Pod> pods, PodReadiness.Scope scope, Set<String> lastEndpoints) {
-    Predicate<Pod> isLast = pod -> lastEndpoints.contains(pod.getMetadata().getUid());
-    Predicate<Pod> toMark =
-        switch (scope) {
-          case NONE, STILL_SPARE -> _ -> false;
-          case SPARE -> pod -> isTrue(pod, READY) && isInterchangeable(pod) && !isLast.test(pod);
-          case ALL -> pod -> isTrue(pod, READY) || hasReason(pod, SPARE_REASON);
-        };
-    Predicate<Pod> toRelease =
-        switch (scope) {
-          case NONE -> PodChanges::isMarked;
-          case STILL_SPARE, SPARE -> pod -> hasReason(pod, SPARE_REASON) && isLast.test(pod);
-          case ALL -> _ -> false;
-        };
-    return new PodChanges(
-        pods.stream().filter(toMark).toList(),
-        pods.stream().filter(toRelease.and(PodChanges::mayBeReady)).toList());
+  public static PodChanges of(
+      List<Pod> pods, Scope scope, Map<String, Namespace> namespaces, Set<String> lostNodes) {
+    if (scope == Scope.NONE) {
+      var marked = pods.stream().filter(PodChanges::isReadyButMarked).toList();
+      return new PodChanges(List.of(), marked, List.of());
+    }
+    var lastEndpoints = new HashSet<String>();
+    for (var namespace : namespaces.values()) {
+      lastEndpoints.addAll(LastEndpoints.of(namespace.services(), namespace.slices(), lostNodes));
+    }
+    var toMark = new ArrayList<Pod>();
+    var toRelease = new ArrayList<Pod>();
+    var skipped = new HashMap<String, SkipReason>();
+    for (var pod : pods.stream().filter(PodChanges::isCandidate).toList()) {
+      var reason = reasonToSkip(pod, scope, namespaces, lastEndpoints);
+      if (reason.isPresent()) {
+        skipped.put(ResourceNames.pathOf(pod), reason.get());
+        if (scope != Scope.ALL && isReadyButMarked(pod)) {
+          toRelease.add(pod);
+        }
+      } else if (scope == Scope.ALL || (scope == Scope.SPARE && Pods.isReady(pod))) {
+        toMark.add(pod);
+      }
+    }
+    return new PodChanges(toMark, toRelease, SkipReason.count(ACTION, skipped));
   }
 
-  /** The reason in the condition of a pod that is marked under this scope. */
-  public static String reasonOf(PodReadiness.Scope scope) {
-    return scope == PodReadiness.Scope.ALL ? FINAL_REASON : SPARE_REASON;
+  /** Whether the pod is ready, or has a mark that lasts only while the pod is spare. */
+  static boolean isCandidate(Pod pod) {
+    return Pods.isReady(pod) || PodMarks.hasReason(pod, PodMarks.SPARE_REASON);
   }
 
-  /** Whether another pod can stand in for this one, judged by its label or else by its owner. */
-  public static boolean isInterchangeable(Pod pod) {
-    var label = pod.getMetadata().getLabels().get(INTERCHANGEABLE_LABEL);
-    return label != null
-        ? label.equals("true")
-        : pod.getMetadata().getOwnerReferences().stream()
-            .anyMatch(owner -> INTERCHANGEABLE_OWNERS.contains(owner.getKind()));
-  }
-
-  public static boolean isReady(Pod pod) {
-    return isTrue(pod, READY);
-  }
-
-  static boolean isMarked(Pod pod) {
-    return hasReason(pod, SPARE_REASON) || hasReason(pod, FINAL_REASON);
-  }
-
-  private static boolean hasReason(Pod pod, String reason) {
-    return condition(pod, READY).filter(ready -> reason.equals(ready.getReason())).isPresent();
+  private static Optional<SkipReason> reasonToSkip(
+      Pod pod, Scope scope, Map<String, Namespace> namespaces, Set<String> lastEndpoints) {
+    var namespace = namespaces.get(pod.getMetadata().getNamespace());
+    if (namespace == null) {
+      return Optional.of(SkipReason.NAMESPACE_TOO_LARGE);
+    }
+    var services = namespace.servicesOf(pod);
+    if (services.isEmpty()) {
+      return Optional.of(SkipReason.NO_SERVICE);
+    }
+    if (scope == Scope.ALL) {
+      return PodConsent.objectionToMark(pod, services, namespace.daemonSets());
+    }
+    if (lastEndpoints.contains(pod.getMetadata().getUid())) {
+      return Optional.of(SkipReason.LAST_ENDPOINT);
+    }
+    return PodConsent.objectionToEarlyMark(pod, services, namespace.daemonSets());
   }
 
   /** Applies the kubelet's rule: the containers and all readiness gates must be ready. */
-  private static boolean mayBeReady(Pod pod) {
-    return Stream.concat(
-            Stream.of("ContainersReady"),
-            pod.getSpec().getReadinessGates().stream().map(PodReadinessGate::getConditionType))
-        .allMatch(type -> isTrue(pod, type));
+  private static boolean isReadyButMarked(Pod pod) {
+    return PodMarks.isMarked(pod)
+        && Pods.isTrue(pod, "ContainersReady")
+        && pod.getSpec().getReadinessGates().stream()
+            .allMatch(gate -> Pods.isTrue(pod, gate.getConditionType()));
   }
 
-  private static boolean isTrue(Pod pod, String type) {
-    return condition(pod, type)
-        .filter(condition -> "True".equals(condition.getStatus()))
-        .isPresent();
-  }
-
-  private static Optional<PodCondition> condition(Pod pod, String type) {
-    return pod.getStatus().getConditions().stream()
-        .filter(condition -> type.equals(condition.getType()))
-        .findFirst();
+  /** The reason in the condition of a pod that is marked under this scope. */
+  public static String reasonOf(Scope scope) {
+    return scope == Scope.ALL ? PodMarks.FINAL_REASON : PodMarks.SPARE_REASON;
   }
 }

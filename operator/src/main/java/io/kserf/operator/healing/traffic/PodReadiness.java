@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
@@ -28,7 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides when the pods of one policy's nodes are marked not ready, so that Services send them no
- * requests, and keeps the pods in that state. No limit applies. Not thread-safe.
+ * requests, and keeps the pods in that state. {@link PodChanges} leaves out the pods that do not
+ * consent or have no Service. No limit applies. Not thread-safe.
  *
  * <ul>
  *   <li>Spare pods are marked as soon as their node is silent. A pod is spare if it is
@@ -76,10 +78,24 @@ public final class PodReadiness {
      * block.
      *
      * @param lostNodes the nodes whose endpoints cannot be relied on, including this node
-     * @param onDone is called later, exactly once, on the caller's thread, with a line for each pod
-     *     that could not be written
+     * @param onDone is called later, exactly once, on the caller's thread
      */
-    void write(String node, Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone);
+    void write(String node, Scope scope, Set<String> lostNodes, Consumer<Result> onDone);
+  }
+
+  /**
+   * The result of a write.
+   *
+   * @param problems a line for each pod that could not be written
+   * @param skipped see {@link PodChanges#skipped}
+   */
+  public record Result(List<String> problems, List<SkippedPods> skipped) {
+    /**
+     * Returns the result of a write that has skipped no pod, or has failed before it could tell.
+     */
+    public static Result of(List<String> problems) {
+      return new Result(problems, List.of());
+    }
   }
 
   private static final class State {
@@ -92,6 +108,7 @@ public final class PodReadiness {
     boolean isWriting;
     boolean isReported;
     List<String> problems = List.of();
+    List<SkippedPods> skipped = List.of();
     Instant lastWrite = Instant.MIN;
 
     State(String bootId) {
@@ -228,11 +245,12 @@ public final class PodReadiness {
         name,
         scope,
         lostNodes,
-        problems -> {
+        result -> {
           state.isWriting = false;
           state.written = scope;
-          state.problems = problems;
-          state.isReported |= problems.isEmpty();
+          state.problems = result.problems();
+          state.skipped = result.skipped();
+          state.isReported |= result.problems().isEmpty();
         });
   }
 
@@ -247,6 +265,11 @@ public final class PodReadiness {
         .filter(node -> node.getValue().isReported)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** The pods of a node that the last write has left ready. */
+  public List<SkippedPods> skippedOn(String node) {
+    return nodes.get(node) instanceof State state ? state.skipped : List.of();
   }
 
   /** Why pods could not be marked at the last attempt, by node. */

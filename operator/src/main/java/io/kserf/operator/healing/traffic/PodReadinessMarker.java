@@ -1,21 +1,26 @@
 package io.kserf.operator.healing.traffic;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.operator.healing.pods.PodConsent;
+import io.kserf.operator.healing.pods.Pods;
 import io.kserf.operator.healing.steps.PodRequests;
+import io.kserf.operator.healing.traffic.PodChanges.Namespace;
+import io.kserf.operator.kubernetes.PodMarks;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.tenants.TenantLimits;
+import io.kserf.operator.kubernetes.watches.Fields;
+import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,9 +49,10 @@ public final class PodReadinessMarker {
   private static final Duration SLOW_POD = Duration.ofMillis(500);
   private static final int CONCURRENT_NAMESPACES = 16;
   private static final Duration READ_LIFETIME = Duration.ofMillis(500);
+  private static final Fields DAEMON_SET_FIELDS = Fields.of().and(PodConsent.DAEMON_SET_FIELDS);
 
   private final PodRequests podRequests = new PodRequests();
-  private final Map<String, CompletableFuture<NamespaceServices>> recentReads =
+  private final Map<String, CompletableFuture<Optional<Namespace>>> recentReads =
       new ConcurrentHashMap<>();
   private final KubernetesClient client;
   private final Predicate<String> isControlPlane;
@@ -62,56 +68,36 @@ public final class PodReadinessMarker {
     this.clock = clock;
   }
 
-  private record NamespaceServices(
-      String namespace, Optional<List<Service>> services, Optional<List<EndpointSlice>> slices) {
-    /** If the namespace has too many Services to read, any of its pods may be a last endpoint. */
-    Stream<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
-      if (services.isPresent() && slices.isPresent()) {
-        return LastEndpoints.of(services.get(), slices.get(), lostNodes).stream();
-      }
-      LOG.warn(
-          "namespace {} has more than {} Services or endpoints, so its pods are not marked early",
-          namespace,
-          TenantLimits.ENDPOINTS);
-      return pods.stream()
-          .map(Pod::getMetadata)
-          .filter(pod -> pod.getNamespace().equals(namespace))
-          .map(ObjectMeta::getUid);
-    }
-  }
-
   /** Does what {@link PodReadiness.Writer} describes, and blocks meanwhile. */
-  public List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
+  public PodReadiness.Result write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
     try {
-      var pods = PodRequests.podsOn(node, PodRequests.pods(client).fromCache());
-      boolean keepsLast =
-          scope == PodReadiness.Scope.SPARE || scope == PodReadiness.Scope.STILL_SPARE;
+      var pods = PodRequests.podsOn(node, PodRequests.podsWithConsent(client).fromCache());
       var changes =
-          PodChanges.of(pods, scope, keepsLast ? lastEndpoints(pods, lostNodes) : Set.of());
+          PodChanges.of(
+              pods,
+              scope,
+              scope == PodReadiness.Scope.NONE ? Map.of() : namespacesOf(pods),
+              lostNodes);
       // The pod's kubelet or another operator may have written a pod, but not its endpoints.
       var unchanged =
           pods.stream()
               .filter(pod -> !changes.toRelease().contains(pod) && !changes.toMark().contains(pod))
               .toList();
       var alreadyReady =
-          unchanged.stream()
-              .filter(pod -> scope == PodReadiness.Scope.NONE && PodChanges.isReady(pod));
+          unchanged.stream().filter(pod -> scope == PodReadiness.Scope.NONE && Pods.isReady(pod));
       var alreadyMarked =
           unchanged.stream()
-              .filter(pod -> scope != PodReadiness.Scope.NONE && PodChanges.isMarked(pod));
+              .filter(pod -> scope != PodReadiness.Scope.NONE && PodMarks.isMarked(pod));
       boolean withEndpoints =
           isControlPlane.test(node) || lostNodes.stream().anyMatch(isControlPlane);
-      return Stream.concat(
-              write(changes.toRelease(), alreadyReady.toList(), null, withEndpoints).stream(),
-              write(
-                  changes.toMark(),
-                  alreadyMarked.toList(),
-                  PodChanges.reasonOf(scope),
-                  withEndpoints)
-                  .stream())
-          .toList();
+      var problems =
+          new ArrayList<>(write(changes.toRelease(), alreadyReady.toList(), null, withEndpoints));
+      problems.addAll(
+          write(
+              changes.toMark(), alreadyMarked.toList(), PodChanges.reasonOf(scope), withEndpoints));
+      return new PodReadiness.Result(problems, changes.skipped());
     } catch (RuntimeException e) {
-      return List.of(ApiServerErrors.of(e));
+      return PodReadiness.Result.of(List.of(ApiServerErrors.of(e)));
     }
   }
 
@@ -159,25 +145,28 @@ public final class PodReadinessMarker {
       }
       var pods = PodRequests.pods(client).inNamespace(pod.getMetadata().getNamespace());
       if (UrgentRequests.send(() -> pods.get(ResourceNames.nameOf(pod)))
-          .filter(PodChanges::isReady)
+          .filter(Pods::isReady)
           .isPresent()) {
         throw new KubernetesClientException("the pod has changed since it was read");
       }
     }
   }
 
-  private Set<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
+  private Map<String, Namespace> namespacesOf(List<Pod> pods) {
     return pods.stream()
-        .filter(PodChanges::isInterchangeable)
+        .filter(PodChanges::isCandidate)
         .map(pod -> pod.getMetadata().getNamespace())
         .distinct()
-        .gather(Gatherers.mapConcurrent(CONCURRENT_NAMESPACES, this::servicesIn))
-        .flatMap(found -> found.lastEndpoints(pods, lostNodes))
-        .collect(Collectors.toSet());
+        .gather(
+            Gatherers.mapConcurrent(
+                CONCURRENT_NAMESPACES,
+                name -> namespace(name).map(found -> Map.entry(name, found))))
+        .flatMap(Optional::stream)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Nodes that are lost together share one read, because a namespace may have many endpoints. */
-  private NamespaceServices servicesIn(String namespace) {
+  private Optional<Namespace> namespace(String namespace) {
     var expiry = CompletableFuture.delayedExecutor(READ_LIFETIME.toMillis(), TimeUnit.MILLISECONDS);
     return recentReads
         .computeIfAbsent(
@@ -188,11 +177,20 @@ public final class PodReadinessMarker {
         .join();
   }
 
-  private NamespaceServices read(String namespace) {
-    return new NamespaceServices(
-        namespace,
-        EndpointReadiness.list(EndpointReadiness.services(namespace, client)),
-        EndpointReadiness.list(EndpointReadiness.slices(namespace, client)));
+  private Optional<Namespace> read(String namespace) {
+    var services = EndpointReadiness.list(EndpointReadiness.services(namespace, client));
+    var slices = EndpointReadiness.list(EndpointReadiness.slices(namespace, client));
+    var daemonSets =
+        EndpointReadiness.list(
+            StreamingClient.of(client, DaemonSet.class, DAEMON_SET_FIELDS).inNamespace(namespace));
+    if (services.isEmpty() || slices.isEmpty() || daemonSets.isEmpty()) {
+      LOG.warn(
+          "namespace {} has more than {} Services, endpoints or DaemonSets, so its pods are not marked",
+          namespace,
+          TenantLimits.ENDPOINTS);
+      return Optional.empty();
+    }
+    return Optional.of(new Namespace(services.get(), slices.get(), daemonSets.get()));
   }
 
   /** Removes the pods from the queue. */
@@ -210,7 +208,7 @@ public final class PodReadinessMarker {
         .put("uid", pod.getMetadata().getUid())
         .put("resourceVersion", pod.getMetadata().getResourceVersion());
     var condition = patch.putObject("status").putArray("conditions").addObject();
-    condition.put("type", PodChanges.READY);
+    condition.put("type", Pods.READY);
     condition.put("status", ready ? "True" : "False");
     condition.put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     if (ready) {

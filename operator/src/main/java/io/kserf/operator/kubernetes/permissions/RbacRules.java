@@ -250,6 +250,11 @@ final class RbacRules {
             List.of("endpointslices"),
             "list"),
         RbacRule.to(
+            "markPodsNotReady: find rollouts that a mark would advance.",
+            "apps",
+            List.of("daemonsets"),
+            "list"),
+        RbacRule.to(
             "markPodsNotReady: mark the pods of a lost node not ready.",
             "",
             List.of("pods/status"),
@@ -290,14 +295,24 @@ final class RbacRules {
             List.of("pods"),
             "list",
             "patch",
-            "detach"));
+            "detach"),
+        RbacRule.to(
+            "Step replacePods: delete a pod once its replacement is ready.",
+            "",
+            List.of("pods"),
+            "delete"));
   }
 
   static List<RbacRule> healingByEviction() {
     return List.of(
         RbacRule.to("Step evict: list the pods of a node.", "", List.of("pods"), "list"),
         RbacRule.to(
-            "Step evict: evict them, within their PodDisruptionBudgets.",
+            "Step evict: check whether a Deployment allows an additional pod.",
+            "apps",
+            List.of("replicasets", "deployments"),
+            "get"),
+        RbacRule.to(
+            "Step evict: evict pods, within their PodDisruptionBudgets.",
             "",
             List.of("pods/eviction"),
             "create"));

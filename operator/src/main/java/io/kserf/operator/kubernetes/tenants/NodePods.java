@@ -67,6 +67,7 @@ public final class NodePods {
     return 1
         + (ports
                 + spec.getTolerations().size()
+                + spec.getVolumes().size()
                 + spec.getReadinessGates().size()
                 + pod.getMetadata().getOwnerReferences().size())
             / ELEMENTS_PER_POD;

@@ -61,9 +61,15 @@ public final class Fields {
   public static Fields of(String... paths) {
     var selection = JsonNodeFactory.instance.objectNode();
     IDENTITY.forEach(selection.putObject("metadata")::putObject);
+    return new Fields(selection, MAX_SIZE).and(List.of(paths));
+  }
+
+  /** Selects these fields too. A path must not be a prefix of another selected path. */
+  public Fields and(List<String> paths) {
+    var more = selection.deepCopy();
     for (var path : paths) {
       var intoMap = PATH.matcher(path);
-      var node = selection;
+      var node = more;
       for (var name : (intoMap.matches() ? intoMap.group(1) : path).split("\\.", -1)) {
         node = node.withObjectProperty(name);
       }
@@ -71,7 +77,7 @@ public final class Fields {
         node.putObject(intoMap.group(2));
       }
     }
-    return new Fields(selection, MAX_SIZE);
+    return new Fields(more, maxSize);
   }
 
   /** The path of a field that the object lacks because the field was too large or malformed. */

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,16 @@ class JobFactoryTest {
             .steps(List.of(HealingStep.of(job)))
             .build());
     var observedAt = now;
-    return new StepRequest(healing, 0, false, begun, () -> observedAt, Leadership.SOLE, () -> now)
+    return new StepRequest(
+            healing,
+            0,
+            false,
+            Optional.empty(),
+            Set.of(),
+            begun,
+            () -> observedAt,
+            Leadership.SOLE,
+            () -> now)
         .toHook();
   }
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Marks that several healings share. */
@@ -25,7 +26,8 @@ class NodeMarksTest {
   private static StepRequest request(String name, String value) {
     var policy = Healings.policy("steps: [{taint: {value: %s}}]".formatted(value));
     var healing = Healings.of(policy, name, NOW);
-    return new StepRequest(healing, 0, false, NOW, () -> NOW, Leadership.SOLE, () -> NOW);
+    return new StepRequest(
+        healing, 0, false, Optional.empty(), Set.of(), NOW, () -> NOW, Leadership.SOLE, () -> NOW);
   }
 
   private static NodeMarks undo(NodeMarks marks, StepRequest request) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.Healings;
@@ -17,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,7 +37,7 @@ class PodReadinessTest {
       Healings.policy("steps: [{taint: {}}, {after: 30s, evict: {}}]");
   private Set<String> lostNodes = Set.of();
   private final List<Scope> writes = new ArrayList<>();
-  private final Deque<Consumer<List<String>>> unfinished = new ArrayDeque<>();
+  private final Deque<Consumer<PodReadiness.Result>> unfinished = new ArrayDeque<>();
   private final PodReadiness readiness =
       new PodReadiness(
           (_, scope, lost, onDone) -> {
@@ -52,7 +55,7 @@ class PodReadinessTest {
   private void observeAndFinish(NodeHealth... nodes) {
     observe(nodes);
     while (!unfinished.isEmpty()) {
-      unfinished.poll().accept(List.of());
+      unfinished.poll().accept(PodReadiness.Result.of(List.of()));
       observe(nodes);
     }
   }
@@ -216,19 +219,20 @@ class PodReadinessTest {
             pod("primary", "ReplicaSet", "false"),
             pod("cache", "StatefulSet", "true"));
 
-    assertThat(PodChanges.of(pods, Scope.SPARE, Set.of()).toMark())
+    assertThat(changes(pods, Scope.SPARE, true).toMark())
         .extracting(pod -> pod.getMetadata().getName())
         .containsExactly("web", "cache");
-    assertThat(PodChanges.of(pods, Scope.ALL, Set.of()).toMark()).isEqualTo(pods);
+    assertThat(changes(pods, Scope.ALL, false).toMark())
+        .extracting(pod -> pod.getMetadata().getName())
+        .containsExactly("web", "db", "cache");
   }
 
   @Test
   void aLastEndpointIsReleasedUnlessItWasMarkedAfterTheDelay() {
     var pods = List.of(marked("early", Scope.SPARE), marked("late", Scope.ALL));
 
-    assertThat(PodChanges.of(pods, Scope.SPARE, Set.of("early", "late")).toRelease())
-        .containsExactly(pods.getFirst());
-    assertThat(PodChanges.of(pods, Scope.ALL, Set.of()).toMark()).containsExactly(pods.getFirst());
+    assertThat(changes(pods, Scope.SPARE, false).toRelease()).containsExactly(pods.getFirst());
+    assertThat(changes(pods, Scope.ALL, false).toMark()).containsExactly(pods.getFirst());
   }
 
   @Test
@@ -244,8 +248,35 @@ class PodReadinessTest {
             .endSpec()
             .build();
 
-    assertThat(PodChanges.of(List.of(ready, failing, gated), Scope.NONE, Set.of()).toRelease())
+    assertThat(changes(List.of(ready, failing, gated), Scope.NONE, true).toRelease())
         .containsExactly(ready);
+  }
+
+  /** The pods run on the lost node n1, behind one Service. */
+  private static PodChanges changes(List<Pod> pods, Scope scope, boolean hasOtherEndpoint) {
+    var service =
+        new ServiceBuilder()
+            .withNewMetadata()
+            .withName("web")
+            .endMetadata()
+            .withNewSpec()
+            .endSpec()
+            .build();
+    var slice = new EndpointSliceBuilder().withMetadata(service.getMetadata());
+    for (var pod : pods) {
+      slice
+          .addNewEndpoint()
+          .withNodeName("n1")
+          .withNewTargetRef()
+          .withUid(pod.getMetadata().getUid())
+          .endTargetRef()
+          .endEndpoint();
+    }
+    if (hasOtherEndpoint) {
+      slice.addNewEndpoint().withNodeName("n2").endEndpoint();
+    }
+    var namespace = new PodChanges.Namespace(List.of(service), List.of(slice.build()), List.of());
+    return PodChanges.of(pods, scope, Map.of("shop", namespace), Set.of("n1"));
   }
 
   private static Pod marked(String name, Scope scope) {
@@ -271,10 +302,12 @@ class PodReadinessTest {
     return new PodBuilder()
         .withNewMetadata()
         .withName(name)
+        .withNamespace("shop")
         .withUid(name)
         .addToLabels("kserf.io/interchangeable", interchangeable)
         .addNewOwnerReference()
         .withKind(owner)
+        .withController(true)
         .endOwnerReference()
         .endMetadata()
         .withNewStatus()
