@@ -40,6 +40,8 @@ spec:
       labels:
         app.kubernetes.io/name: kserf-operator
         app.kubernetes.io/part-of: kserf
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: kserf-operator
       priorityClassName: system-cluster-critical

@@ -324,7 +324,7 @@ spec:
       expression: authorizer.requestResource.check("detach").allowed()
     - name: writable
       expression: >-
-        ["kserf.io/refresh-time"] + (variables.mayDetach ? ["kserf.io/pod-template-hash", "controller.kubernetes.io/pod-deletion-cost"] : [])
+        ["kserf.io/refresh-time"] + (variables.mayDetach ? ["kserf.io/pod-template-hash", "kserf.io/detached-by"] : [])
   validations:
     - message: the operator may change only its own annotations of a pod
       expression: >-
@@ -338,13 +338,13 @@ spec:
         (variables.mayDetach && key == "pod-template-hash") || variables.labelsAfter[?key] == variables.labelsBefore[?key]))
         && [variables.labelsAfter[?"pod-template-hash"], variables.after[?"kserf.io/pod-template-hash"]].all(hash,
         !hash.hasValue() || hash == variables.labelsBefore[?"pod-template-hash"] || hash == variables.before[?"kserf.io/pod-template-hash"])
-    - message: the operator may change only whether a ReplicaSet controls a pod, not which objects own the pod
+    - message: the operator may change only whether a ReplicaSet or a Deployment controls a pod
       expression: >-
         object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
         || (variables.mayDetach && has(object.metadata.ownerReferences) && has(oldObject.metadata.ownerReferences)
-        && size(object.metadata.ownerReferences) == size(oldObject.metadata.ownerReferences)
-        && oldObject.metadata.ownerReferences.all(old, object.metadata.ownerReferences.exists(owner, owner == old
-        || (old.kind == "ReplicaSet" && [owner.apiVersion, owner.kind, owner.name, owner.uid] == [old.apiVersion, old.kind, old.name, old.uid]))))
+        && [[object, oldObject], [oldObject, object]].all(pair, pair[0].metadata.ownerReferences.all(owner,
+        pair[1].metadata.ownerReferences.exists(other, owner == other || (other.kind == "ReplicaSet" && (owner.kind == "Deployment"
+        || [owner.apiVersion, owner.kind, owner.name, owner.uid] == [other.apiVersion, other.kind, other.name, other.uid]))))))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

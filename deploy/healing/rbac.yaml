@@ -33,6 +33,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list]
+  # markPodsNotReady: find rollouts that a mark would advance.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [list]
   # markPodsNotReady: mark the pods of a lost node not ready.
   - apiGroups: [""]
     resources: [pods/status]
@@ -73,11 +77,19 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, patch, detach]
+  # Step replacePods: delete a pod once its replacement is ready.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [delete]
   # Step evict: list the pods of a node.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
-  # Step evict: evict them, within their PodDisruptionBudgets.
+  # Step evict: check whether a Deployment allows an additional pod.
+  - apiGroups: [apps]
+    resources: [replicasets, deployments]
+    verbs: [get]
+  # Step evict: evict pods, within their PodDisruptionBudgets.
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
