@@ -1,5 +1,5 @@
-# Keeps new pods off a node that is down, replaces the pods of its Deployments if they consent, and sends the cluster an event. All other pods are
-# left to Kubernetes. The policy needs no credentials. It only records what it would do until mode is Enforce, which needs the permissions of
+# Keeps new pods off a node that is down, replaces the pods of its Deployments if they consent, and sends the cluster an event. Only Kubernetes
+# moves the other pods. The policy needs no credentials. It only records what it would do until mode is Enforce, which needs the permissions of
 # kubectl apply -k deploy/healing. docs/concepts/healing.md explains the decisions and their prices.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy

@@ -363,15 +363,16 @@ if (node.diagnosis() != healing.getSpec().diagnosis()) {
         .anyMatch(i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED);
   }
 
-  /** Returns the status with the result of a follow-up. */
-  SerfHealingStatus afterFollowUp(int index, String detail, StepOutcome.PodReport pods) {
-    var step = progress.get(index);
-    setSkippedPods(step.name(), pods.skipped());
-    if (pods.detached() > 0) {
-      progress.set(
-          index, new StepStatus(step.name(), StepPhase.DONE, detail, step.startTime(), null, true));
-    }
-    return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
+  /** Returns the status with the result of a follow-up, which may complete a step that has failed. */
+SerfHealingStatus afterFollowUp(int index, StepOutcome outcome) {
+var step = progress.get(index);
+if (outcome instanceof StepOutcome.Completed(_, var detail, var pods) && pods.isPresent()) {
+setSkippedPods(step.name(), pods.get().skipped());
+progress.set(index, step.afterAttempt(StepPhase.DONE, detail));
+} else if (outcome instanceof StepOutcome.Retry) {
+progress.set(index, step.afterAttempt(step.phase(), outcome.detail()));
+}
+return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
   }
 
   private void setSkippedPods(String action, List<SkippedPods> pods) {
@@ -417,13 +418,7 @@ if (node.diagnosis() != healing.getSpec().diagnosis()) {
 
     progress.set(
         index,
-        new StepStatus(
-            step.name(),
-            state,
-            detail.isEmpty() ? null : detail,
-            step.startTime(),
-            step.undoTime(),
-            true));
+        step.afterAttempt(state, detail));
     long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(

@@ -363,7 +363,7 @@ final class PolicyController {
     }
     var status = healing.getStatus();
     return status.steps().stream().anyMatch(HealingPlanner::isToBeDone)
-        || status.skippedPods().stream().anyMatch(SkipReason.OTHER_PODS_WORK::isReasonOf);
+        || status.skippedPods().stream().anyMatch(SkipReason.NOT_URGENT::isReasonOf);
   }
 
   /** A node is most likely to come back just when a block ends, so its delay starts again. */

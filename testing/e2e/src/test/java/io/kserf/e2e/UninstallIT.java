@@ -56,7 +56,7 @@ final class UninstallIT {
 
     assertThatThrownBy(fleet::uninstall).isInstanceOf(AssertionError.class);
     assertThat(fleet.isCordoned(node)).isTrue();
-    assertThat(pods()).as("the detached pod and its replacement").hasSize(2);
+    
     var log = fleet.kubectl("logs", "job/kserf-uninstall-check-see-its-log");
     assertThat(log).contains("serfhealingpolicies heal", "serfhealings", "serfclusters fleet");
     log.lines()

@@ -224,7 +224,7 @@ public record HealingStep(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record ReplacePods(
       @JsonPropertyDescription(
-              "A Deployment without a working pod gets replacements at once. All other pods are replaced when the node has been down for this long. Default: 1m.")
+              "A Deployment's last working pods are replaced at once. All other pods are replaced when the node has been down for this long. Default: 1m.")
           @Size(max = 18)
           @ValidationRule(
               value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",

@@ -100,7 +100,12 @@ public record SerfHealingStatus(
       return new StepStatus(name, phase, null, startTime, null, false);
     }
 
-    /** When the step's latest operation started: its undoing, or else its execution. */
+    /** Returns this step with the result of an attempt, whose detail may be empty. */
+public StepStatus afterAttempt(StepPhase newPhase, String detail) {
+return new StepStatus(name, newPhase, detail.isEmpty() ? null : detail, startTime, undoTime, true);
+}
+
+/** When the step's latest operation started: its undoing, or else its execution. */
     public @Nullable Instant operationStartTime() {
       return undoTime == null ? startTime : undoTime;
     }

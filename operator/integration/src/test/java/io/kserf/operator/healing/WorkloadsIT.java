@@ -201,6 +201,8 @@ class WorkloadsIT {
         "apiVersion: apps/v1, kind: DaemonSet, metadata: {name: greedy}, spec: {selector: {matchLabels: {tier: front}}, template: {%s}}"
             .formatted(apps.template("greedy", "tier: front", "")));
     apps.run("greedy", "d");
+apps.create("Deployment", "careful", "minReadySeconds: 3600", "", "");
+apps.run("careful", "d");
     healing.policy("heal", NEVER_UNDONE + REPLACE);
 
     healing.die("d");
@@ -218,13 +220,14 @@ class WorkloadsIT {
     await("the budget counts the detached pod as the Deployment's only replica")
         .until(() -> budget.get().getStatus().getExpectedPods() == 1);
 
-    apps.run("fast", "a");
-    apps.awaitNodes("fast", "a");
-    healing.comeBack("d");
-    apps.setReady(replaced, true);
+    apps.run("careful", "a");
+apps.run("fast", "a"); apps.awaitNodes("fast", "a");
+assertThat(apps.nodesOf("careful")).containsExactly("a", "d");
+healing.comeBack("d"); apps.setReady(replaced, true);
 
     apps.awaitNodes("slow", "d");
     apps.awaitEndpoints("fast", "a");
+apps.awaitNodes("careful", "a");
     assertThat(apps.nodesOf("greedy")).contains("d");
     assertThat(apps.pod("slow", "d").getMetadata())
         .usingRecursiveComparison()
@@ -240,11 +243,13 @@ class WorkloadsIT {
     apps.expose("web", "");
     apps.create("StatefulSet", "database", "", "", NEEDS_ROOM);
     apps.run("database", "b");
+apps.create("Deployment", "starting", "", "", "");
+apps.awaitNodes("starting", "d");
     healing.policy("heal", REPLACE);
 
     healing.die("d");
 
-    awaitSkipped("replacePods", "OtherPodsWork 1");
+    awaitSkipped("replacePods", "NotUrgent 2");
     apps.awaitEndpoints("web", "a");
     assertThat(apps.nodesOf("web")).containsExactly("a", "d");
     assertThat(apps.nodesOf("database")).containsExactly("b");
@@ -354,7 +359,8 @@ class WorkloadsIT {
 
       healing.awaitSteps("heal", StepPhase.DONE, StepPhase.FAILED, StepPhase.DONE);
     }
-    apps.kubectl("delete", "validatingwebhookconfiguration/lost");
+    healing.awaitStepMessage("heal", "failed calling webhook");
+apps.kubectl("delete", "validatingwebhookconfiguration/lost");
     apps.awaitNodes("web", "a", "d");
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE, StepPhase.DONE);
   }

@@ -82,10 +82,15 @@ final class PodReplacement {
       boolean works = Pods.isReady(pod) && !request.lostNodes().contains(node);
       hasWorkingPod |= works;
       if (Pods.isControlledBy(pod, replicaSet)
-          && (works || Pods.isOlderThan(pod, request.healing()))) {
-        awaited--;
-      }
-    }
+          && ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing()))) { awaited--; } }
+
+/**
+ * A new pod may crash soon after its start, so the old pod is kept for {@code minReadySeconds}. That wait ends when the node is back, because both pods would then serve.
+ */
+private boolean isAvailable(Pod pod) {
+var seconds = replicaSet.getSpec().getMinReadySeconds();
+return seconds == null || request.isNodeBack() || Pods.isReadySince(pod, request.clock().instant().minusSeconds(seconds));
+}
 
     /** The names of a Deployment's ReplicaSets differ only in the hash at their end. */
     private boolean isRevision(OwnerReference controller) {
@@ -118,11 +123,11 @@ final class PodReplacement {
     if (!Pods.isOlderThan(pod, request.healing())) {
       return Optional.of(SkipReason.NEW_POD);
     }
-    if (request.downFor().orElseThrow().compareTo(Durations.parse(step.otherPodsAfter())) < 0
-        && workloads.replicasOf(workloads.replicaSetOf(pod).orElseThrow()).hasWorkingPod) {
-      return Optional.of(SkipReason.OTHER_PODS_WORK);
-    }
-    var services = workloads.servicesIn(pod.getMetadata().getNamespace());
+    if (request.downFor().orElseThrow().compareTo(Durations.parse(step.otherPodsAfter())) < 0) {
+var replicaSet = workloads.replicaSetOf(pod).orElseThrow();
+if (!Pods.hasReadyContainers(pod) || workloads.replicasOf(replicaSet).hasWorkingPod) { return Optional.of(SkipReason.NOT_URGENT); }
+}
+var services = workloads.servicesIn(pod.getMetadata().getNamespace());
     if (services.isEmpty()) {
       return Optional.of(SkipReason.NAMESPACE_TOO_LARGE);
     }

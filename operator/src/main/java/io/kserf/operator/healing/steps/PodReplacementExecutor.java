@@ -161,17 +161,10 @@ final class PodReplacementExecutor implements StepExecutor {
   @Override
   public StepOutcome undo(StepRequest request) {
     var outcome = StepExecutors.retryIfRefused(() -> deleteOrReattachAll(request));
-    if (outcome instanceof StepOutcome.Completed) {
-      return outcome;
-    }
-    if (outcome instanceof StepOutcome.Retry
-        && request.clock().instant().isAfter(request.startTime().plus(REFUSAL_TIMEOUT))) {
-      return new StepOutcome.Completed(StepPhase.REVERTED, outcome.detail());
-    }
-    return new StepOutcome.Postponed(outcome.detail());
-  }
+    return outcome instanceof StepOutcome.Completed ? outcome : new StepOutcome.Postponed(outcome.detail());
+}
 
-  private StepOutcome deleteOrReattachAll(StepRequest request) {
+private StepOutcome deleteOrReattachAll(StepRequest request) {
     if (awaitAttempt(request).equals(UNANSWERED)) {
       return UNANSWERED;
     }
@@ -195,12 +188,11 @@ final class PodReplacementExecutor implements StepExecutor {
     if (refusals.isEmpty()) {
       return new StepOutcome.Running("the detached pods are checked again");
     }
-    return new StepOutcome.Retry(
-        "%d pods cannot be returned to their ReplicaSets, so delete them: %s"
-            .formatted(refusals.size(), refusals.getFirst()));
-  }
+    var problem = "%d pods cannot be returned to their ReplicaSets, so delete them: %s".formatted(refusals.size(), refusals.getFirst());
+return request.clock().instant().isBefore(request.startTime().plus(REFUSAL_TIMEOUT)) ? new StepOutcome.Retry(problem) : new StepOutcome.Completed(StepPhase.REVERTED, problem);
+}
 
-  /** Returns the pods that this healing still has to delete or reattach, the ready ones first. */
+/** Returns the pods that this healing still has to delete or reattach, the ready ones first. */
   private static List<Pod> detachedAmong(List<Pod> pods, StepRequest request) {
     return pods.stream()
         .filter(pod -> !pod.isMarkedForDeletion())

@@ -114,7 +114,7 @@ public record PodChanges(List<Pod> toMark, List<Pod> toRelease, List<SkippedPods
   /** Applies the kubelet's rule: the containers and all readiness gates must be ready. */
   private static boolean isReadyButMarked(Pod pod) {
     return PodMarks.isMarked(pod)
-        && Pods.isTrue(pod, "ContainersReady")
+        && Pods.hasReadyContainers(pod)
         && pod.getSpec().getReadinessGates().stream()
             .allMatch(gate -> Pods.isTrue(pod, gate.getConditionType()));
   }
