@@ -235,8 +235,10 @@ final class HealingController {
   private HealingEffect afterFollowUp(StepRequest request, StepOutcome outcome, Duration pause) {
     var healing = request.healing();
     var status = planner(healing).afterFollowUp(request.index(), outcome);
-boolean isSettled = outcome instanceof StepOutcome.Completed(_, _, var pods) && (pods.isEmpty() || pods.get().detached() == 0);
-var interval =
+    boolean isSettled =
+        outcome instanceof StepOutcome.Completed(_, _, var pods)
+            && (pods.isEmpty() || pods.get().detached() == 0);
+    var interval =
         Collections.max(
             List.of(
                 isSettled ? FOLLOW_UP_OTHERWISE : FOLLOW_UP_WHILE_DETACHED,

@@ -198,10 +198,12 @@ final class HealingPlanner {
     repeatFenceOfEarlierAbsence(node);
     var next = first(HealingPlanner::isToBeDone);
     if (next.isEmpty()) {
-if (node.diagnosis() == Diagnosis.INSUFFICIENT_DATA) { return waitFor("InsufficientData", node.finding().evidence(), RESYNC); }
-return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
-}
-if (node.diagnosis() != healing.getSpec().diagnosis()) {
+      if (node.diagnosis() == Diagnosis.INSUFFICIENT_DATA) {
+        return waitFor("InsufficientData", node.finding().evidence(), RESYNC);
+      }
+      return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
+    }
+    if (node.diagnosis() != healing.getSpec().diagnosis()) {
       return waitFor("NotDown", node.finding().evidence(), RESYNC);
     }
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
@@ -363,16 +365,18 @@ if (node.diagnosis() != healing.getSpec().diagnosis()) {
         .anyMatch(i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED);
   }
 
-  /** Returns the status with the result of a follow-up, which may complete a step that has failed. */
-SerfHealingStatus afterFollowUp(int index, StepOutcome outcome) {
-var step = progress.get(index);
-if (outcome instanceof StepOutcome.Completed(_, var detail, var pods) && pods.isPresent()) {
-setSkippedPods(step.name(), pods.get().skipped());
-progress.set(index, step.afterAttempt(StepPhase.DONE, detail));
-} else if (outcome instanceof StepOutcome.Retry) {
-progress.set(index, step.afterAttempt(step.phase(), outcome.detail()));
-}
-return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
+  /**
+   * Returns the status with the result of a follow-up, which may complete a step that has failed.
+   */
+  SerfHealingStatus afterFollowUp(int index, StepOutcome outcome) {
+    var step = progress.get(index);
+    if (outcome instanceof StepOutcome.Completed(_, var detail, var pods) && pods.isPresent()) {
+      setSkippedPods(step.name(), pods.get().skipped());
+      progress.set(index, step.afterAttempt(StepPhase.DONE, detail));
+    } else if (outcome instanceof StepOutcome.Retry) {
+      progress.set(index, step.afterAttempt(step.phase(), outcome.detail()));
+    }
+    return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
   }
 
   private void setSkippedPods(String action, List<SkippedPods> pods) {
@@ -416,9 +420,7 @@ return status.blockedBy(statusOf(healing).blockedBy()).steps(progress).build();
       detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
     }
 
-    progress.set(
-        index,
-        step.afterAttempt(state, detail));
+    progress.set(index, step.afterAttempt(state, detail));
     long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(

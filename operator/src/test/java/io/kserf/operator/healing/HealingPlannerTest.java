@@ -124,15 +124,17 @@ class HealingPlannerTest {
   }
 
   @Test
-void aHealingThatLacksEvidenceDoesNotClaimToHaveHealed() {
-use("steps: [{cordon: {}}]");
-run(downSince(START));
-run(diagnosed(Healings.lost("n1", Diagnosis.INSUFFICIENT_DATA, START)));
+  void aHealingThatLacksEvidenceDoesNotClaimToHaveHealed() {
+    use("steps: [{cordon: {}}]");
+    run(downSince(START));
+    run(diagnosed(Healings.lost("n1", Diagnosis.INSUFFICIENT_DATA, START)));
 
-assertThat(healing.getStatus().condition("Ready").orElseThrow().reason()).isEqualTo("InsufficientData");
-}
+    assertThat(healing.getStatus().condition("Ready").orElseThrow().reason())
+        .isEqualTo("InsufficientData");
+  }
 
-@Test void aStepAndAllLaterStepsWaitForAfter() {
+  @Test
+  void aStepAndAllLaterStepsWaitForAfter() {
     assertThat(run(downSince(START))).containsExactly("EXECUTE cordon");
     now = START.plusSeconds(29);
     assertThat(run(downSince(START))).isEmpty();

@@ -101,11 +101,12 @@ public record SerfHealingStatus(
     }
 
     /** Returns this step with the result of an attempt, whose detail may be empty. */
-public StepStatus afterAttempt(StepPhase newPhase, String detail) {
-return new StepStatus(name, newPhase, detail.isEmpty() ? null : detail, startTime, undoTime, true);
-}
+    public StepStatus afterAttempt(StepPhase newPhase, String detail) {
+      return new StepStatus(
+          name, newPhase, detail.isEmpty() ? null : detail, startTime, undoTime, true);
+    }
 
-/** When the step's latest operation started: its undoing, or else its execution. */
+    /** When the step's latest operation started: its undoing, or else its execution. */
     public @Nullable Instant operationStartTime() {
       return undoTime == null ? startTime : undoTime;
     }

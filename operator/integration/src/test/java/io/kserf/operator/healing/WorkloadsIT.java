@@ -201,8 +201,8 @@ class WorkloadsIT {
         "apiVersion: apps/v1, kind: DaemonSet, metadata: {name: greedy}, spec: {selector: {matchLabels: {tier: front}}, template: {%s}}"
             .formatted(apps.template("greedy", "tier: front", "")));
     apps.run("greedy", "d");
-apps.create("Deployment", "careful", "minReadySeconds: 3600", "", "");
-apps.run("careful", "d");
+    apps.create("Deployment", "careful", "minReadySeconds: 3600", "", "");
+    apps.run("careful", "d");
     healing.policy("heal", NEVER_UNDONE + REPLACE);
 
     healing.die("d");
@@ -221,13 +221,15 @@ apps.run("careful", "d");
         .until(() -> budget.get().getStatus().getExpectedPods() == 1);
 
     apps.run("careful", "a");
-apps.run("fast", "a"); apps.awaitNodes("fast", "a");
-assertThat(apps.nodesOf("careful")).containsExactly("a", "d");
-healing.comeBack("d"); apps.setReady(replaced, true);
+    apps.run("fast", "a");
+    apps.awaitNodes("fast", "a");
+    assertThat(apps.nodesOf("careful")).containsExactly("a", "d");
+    healing.comeBack("d");
+    apps.setReady(replaced, true);
 
     apps.awaitNodes("slow", "d");
     apps.awaitEndpoints("fast", "a");
-apps.awaitNodes("careful", "a");
+    apps.awaitNodes("careful", "a");
     assertThat(apps.nodesOf("greedy")).contains("d");
     assertThat(apps.pod("slow", "d").getMetadata())
         .usingRecursiveComparison()
@@ -243,8 +245,8 @@ apps.awaitNodes("careful", "a");
     apps.expose("web", "");
     apps.create("StatefulSet", "database", "", "", NEEDS_ROOM);
     apps.run("database", "b");
-apps.create("Deployment", "starting", "", "", "");
-apps.awaitNodes("starting", "d");
+    apps.create("Deployment", "starting", "", "", "");
+    apps.awaitNodes("starting", "d");
     healing.policy("heal", REPLACE);
 
     healing.die("d");
@@ -360,7 +362,7 @@ apps.awaitNodes("starting", "d");
       healing.awaitSteps("heal", StepPhase.DONE, StepPhase.FAILED, StepPhase.DONE);
     }
     healing.awaitStepMessage("heal", "failed calling webhook");
-apps.kubectl("delete", "validatingwebhookconfiguration/lost");
+    apps.kubectl("delete", "validatingwebhookconfiguration/lost");
     apps.awaitNodes("web", "a", "d");
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE, StepPhase.DONE);
   }

@@ -12,7 +12,6 @@ import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.TolerationMatcher;
-import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.conditions.Listing;
 import java.time.Instant;
 import java.util.List;
@@ -114,9 +113,12 @@ final class PodReleaseExecutor {
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
     PodRequests.patchStatus(pod, Json.write(failed), client);
-    PodRequests.delete(pod, new DeleteOptionsBuilder()
-                    .withGracePeriodSeconds(0L)
-                    .withNewPreconditions(null, metadata.getUid())
-                    .build(), client);
+    PodRequests.delete(
+        pod,
+        new DeleteOptionsBuilder()
+            .withGracePeriodSeconds(0L)
+            .withNewPreconditions(null, metadata.getUid())
+            .build(),
+        client);
   }
 }

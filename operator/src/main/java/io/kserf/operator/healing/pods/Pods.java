@@ -24,18 +24,21 @@ public final class Pods {
   }
 
   /** Whether the pod has been ready since this time, or longer. */
-public static boolean isReadySince(Pod pod, Instant time) {
-for (var condition : pod.getStatus().getConditions()) {
-if (READY.equals(condition.getType()) && condition.getLastTransitionTime() != null) {
-return isReady(pod) && !Instant.parse(condition.getLastTransitionTime()).isAfter(time);
-}}
-return false;
-}
+  public static boolean isReadySince(Pod pod, Instant time) {
+    for (var condition : pod.getStatus().getConditions()) {
+      if (READY.equals(condition.getType()) && condition.getLastTransitionTime() != null) {
+        return isReady(pod) && !Instant.parse(condition.getLastTransitionTime()).isAfter(time);
+      }
+    }
+    return false;
+  }
 
-/** Marks change only the condition {@code Ready}, so this is what the kubelet last reported. */
-public static boolean hasReadyContainers(Pod pod) { return isTrue(pod, "ContainersReady"); }
+  /** Marks change only the condition {@code Ready}, so this is what the kubelet last reported. */
+  public static boolean hasReadyContainers(Pod pod) {
+    return isTrue(pod, "ContainersReady");
+  }
 
-/** Whether the pod has a condition of this type with the status {@code True}. */
+  /** Whether the pod has a condition of this type with the status {@code True}. */
   public static boolean isTrue(Pod pod, String type) {
     return pod.getStatus().getConditions().stream()
         .anyMatch(it -> type.equals(it.getType()) && "True".equals(it.getStatus()));

@@ -46,8 +46,10 @@ public enum SkipReason {
   NO_SERVICE("NoService", "no Service chooses these pods by their readiness"),
   LAST_ENDPOINT(
       "LastEndpoint", "no other pod can take the requests, so the requests wait for the node"),
-  NOT_URGENT("NotUrgent", "these pods were not their Deployments' last working pods, so they wait for the step's otherPodsAfter"),
-NO_DEPLOYMENT("NoDeployment", "only the pods of Deployments can be replaced"),
+  NOT_URGENT(
+      "NotUrgent",
+      "these pods were not their Deployments' last working pods, so they wait for the step's otherPodsAfter"),
+  NO_DEPLOYMENT("NoDeployment", "only the pods of Deployments can be replaced"),
   NEW_POD(
       "NewPod",
       "the pods were created during the healing, so their replacements might be scheduled to the same node"),

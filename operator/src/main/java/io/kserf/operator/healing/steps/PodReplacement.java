@@ -82,15 +82,21 @@ final class PodReplacement {
       boolean works = Pods.isReady(pod) && !request.lostNodes().contains(node);
       hasWorkingPod |= works;
       if (Pods.isControlledBy(pod, replicaSet)
-          && ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing()))) { awaited--; } }
+          && ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing()))) {
+        awaited--;
+      }
+    }
 
-/**
- * A new pod may crash soon after its start, so the old pod is kept for {@code minReadySeconds}. That wait ends when the node is back, because both pods would then serve.
- */
-private boolean isAvailable(Pod pod) {
-var seconds = replicaSet.getSpec().getMinReadySeconds();
-return seconds == null || request.isNodeBack() || Pods.isReadySince(pod, request.clock().instant().minusSeconds(seconds));
-}
+    /**
+     * A new pod may crash soon after its start, so the old pod is kept for {@code minReadySeconds}.
+     * That wait ends when the node is back, because both pods would then serve.
+     */
+    private boolean isAvailable(Pod pod) {
+      var seconds = replicaSet.getSpec().getMinReadySeconds();
+      return seconds == null
+          || request.isNodeBack()
+          || Pods.isReadySince(pod, request.clock().instant().minusSeconds(seconds));
+    }
 
     /** The names of a Deployment's ReplicaSets differ only in the hash at their end. */
     private boolean isRevision(OwnerReference controller) {
@@ -124,10 +130,12 @@ return seconds == null || request.isNodeBack() || Pods.isReadySince(pod, request
       return Optional.of(SkipReason.NEW_POD);
     }
     if (request.downFor().orElseThrow().compareTo(Durations.parse(step.otherPodsAfter())) < 0) {
-var replicaSet = workloads.replicaSetOf(pod).orElseThrow();
-if (!Pods.hasReadyContainers(pod) || workloads.replicasOf(replicaSet).hasWorkingPod) { return Optional.of(SkipReason.NOT_URGENT); }
-}
-var services = workloads.servicesIn(pod.getMetadata().getNamespace());
+      var replicaSet = workloads.replicaSetOf(pod).orElseThrow();
+      if (!Pods.hasReadyContainers(pod) || workloads.replicasOf(replicaSet).hasWorkingPod) {
+        return Optional.of(SkipReason.NOT_URGENT);
+      }
+    }
+    var services = workloads.servicesIn(pod.getMetadata().getNamespace());
     if (services.isEmpty()) {
       return Optional.of(SkipReason.NAMESPACE_TOO_LARGE);
     }

@@ -161,10 +161,12 @@ final class PodReplacementExecutor implements StepExecutor {
   @Override
   public StepOutcome undo(StepRequest request) {
     var outcome = StepExecutors.retryIfRefused(() -> deleteOrReattachAll(request));
-    return outcome instanceof StepOutcome.Completed ? outcome : new StepOutcome.Postponed(outcome.detail());
-}
+    return outcome instanceof StepOutcome.Completed
+        ? outcome
+        : new StepOutcome.Postponed(outcome.detail());
+  }
 
-private StepOutcome deleteOrReattachAll(StepRequest request) {
+  private StepOutcome deleteOrReattachAll(StepRequest request) {
     if (awaitAttempt(request).equals(UNANSWERED)) {
       return UNANSWERED;
     }
@@ -188,11 +190,15 @@ private StepOutcome deleteOrReattachAll(StepRequest request) {
     if (refusals.isEmpty()) {
       return new StepOutcome.Running("the detached pods are checked again");
     }
-    var problem = "%d pods cannot be returned to their ReplicaSets, so delete them: %s".formatted(refusals.size(), refusals.getFirst());
-return request.clock().instant().isBefore(request.startTime().plus(REFUSAL_TIMEOUT)) ? new StepOutcome.Retry(problem) : new StepOutcome.Completed(StepPhase.REVERTED, problem);
-}
+    var problem =
+        "%d pods cannot be returned to their ReplicaSets, so delete them: %s"
+            .formatted(refusals.size(), refusals.getFirst());
+    return request.clock().instant().isBefore(request.startTime().plus(REFUSAL_TIMEOUT))
+        ? new StepOutcome.Retry(problem)
+        : new StepOutcome.Completed(StepPhase.REVERTED, problem);
+  }
 
-/** Returns the pods that this healing still has to delete or reattach, the ready ones first. */
+  /** Returns the pods that this healing still has to delete or reattach, the ready ones first. */
   private static List<Pod> detachedAmong(List<Pod> pods, StepRequest request) {
     return pods.stream()
         .filter(pod -> !pod.isMarkedForDeletion())

@@ -26,7 +26,8 @@ final class WorkloadReader implements PodReplacement.Workloads {
   private static final Fields OWNER_FIELDS =
       Fields.of(
           "metadata.ownerReferences",
-          "spec.replicas", "spec.minReadySeconds",
+          "spec.replicas",
+          "spec.minReadySeconds",
           "spec.strategy",
           "spec.selector.matchLabels");
   private static final Fields REPLICA_FIELDS =
@@ -35,7 +36,8 @@ final class WorkloadReader implements PodReplacement.Workloads {
           "spec.nodeName",
           "status.phase",
           "status.conditions.type",
-          "status.conditions.status", "status.conditions.lastTransitionTime");
+          "status.conditions.status",
+          "status.conditions.lastTransitionTime");
   private static final Fields SERVICE_FIELDS =
       Fields.of("spec.selector." + PodReplacement.HASH_LABEL);
 
