@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"maps"
 	"net"
@@ -19,7 +20,8 @@ import (
 const requestTimeout = 10 * time.Second
 
 // A request is identified by the time at which it starts, in milliseconds. A write returns the timeline of the primary that has
-// acknowledged it, which PostgreSQL increases with each promotion. Other requests return 0.
+// acknowledged it, which PostgreSQL increases with each promotion. The kind http-checksum returns a checksum of the answer, which
+// distinguishes the pods that answer. Other requests return 0.
 type request func(ctx context.Context, id int64) (timeline int, err error)
 
 // call starts ten requests per second, whether or not earlier requests have ended. It appends the line "START" to the file when a
@@ -58,6 +60,12 @@ func newRequest(kind, target, name string) (request, error) {
 		return func(ctx context.Context, _ int64) (int, error) {
 			_, err := get(ctx, client, target)
 			return 0, err
+		}, nil
+	case "http-checksum":
+		client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+		return func(ctx context.Context, _ int64) (int, error) {
+			answer, err := get(ctx, client, target)
+			return int(int32(crc32.ChecksumIEEE([]byte(answer)))), err
 		}, nil
 	case "kept-http":
 		pool := &keptConnections{address: target, byNode: map[string]*http.Client{}}

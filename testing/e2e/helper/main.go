@@ -26,7 +26,7 @@ const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and run
        helper hello PORT                  says over HTTP on which node it runs
        helper receive PORT FILE           prints the events that are posted to it, and each change of a file
        helper bmc PORT CERTIFICATE CLUSTER NODE UUID   is the Redfish BMC of a node; writes its certificate to a file
-       helper call http|kept-http|dns|postgres|postgres-without-timeouts TARGET FILE   sends ten requests per second, and appends their results to a file
+       helper call http|http-checksum|kept-http|dns|postgres|postgres-without-timeouts TARGET FILE   sends ten requests per second, and appends their results to a file
        helper write DIRECTORY PORT        adds ten numbered lines per second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
 

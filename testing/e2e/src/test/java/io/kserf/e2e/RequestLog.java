@@ -23,7 +23,7 @@ record RequestLog(Path file) {
    * Times are milliseconds since 1970. The start is also the ID of a write.
    *
    * @param timeline identifies the primary that has acknowledged a write, and increases with each
-   *     promotion
+   *     promotion; for the kind {@code http-checksum}, it identifies the pod that has answered
    */
   record Request(long start, long end, boolean succeeded, int timeline) {}
 
