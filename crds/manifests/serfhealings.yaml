@@ -565,7 +565,7 @@ spec:
                             \ kubectl drain --delete-emptydir-data. Default: false."
                           type: "boolean"
                         otherPodsAfter:
-                          description: "A Deployment without a working pod gets replacements\
+                          description: "A Deployment's last working pods are replaced\
                             \ at once. All other pods are replaced when the node has\
                             \ been down for this long. Default: 1m."
                           maxLength: 18

@@ -77,7 +77,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, patch, detach]
-  # Step replacePods: delete a pod once its replacement is ready.
+  # Step replacePods: delete the old pod or its replacement, once the other pod works.
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete]

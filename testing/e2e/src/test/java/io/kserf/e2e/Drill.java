@@ -339,8 +339,7 @@ final class Drill implements AutoCloseable {
         () ->
             fleet.api.pods().inNamespace(NAMESPACE).list().getItems().stream()
                 .flatMap(pod -> pod.getMetadata().getAnnotations().keySet().stream())
-                .noneMatch(
-                    key -> key.startsWith("kserf.io/") || key.endsWith("/pod-deletion-cost")));
+                .noneMatch(key -> key.startsWith("kserf.io/")));
     if (logs.containsKey(Workload.DNS)) {
       var wanted = List.of(nodes.failing, nodes.stable);
       awaitThat("CoreDNS is back", () -> place("kube-system", "k8s-app", "kube-dns", wanted));

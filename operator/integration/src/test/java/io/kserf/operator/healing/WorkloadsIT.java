@@ -201,7 +201,7 @@ class WorkloadsIT {
         "apiVersion: apps/v1, kind: DaemonSet, metadata: {name: greedy}, spec: {selector: {matchLabels: {tier: front}}, template: {%s}}"
             .formatted(apps.template("greedy", "tier: front", "")));
     apps.run("greedy", "d");
-    apps.create("Deployment", "careful", "minReadySeconds: 3600", "", "");
+    apps.create("Deployment", "careful", "minReadySeconds: 590", "", "");
     apps.run("careful", "d");
     healing.policy("heal", NEVER_UNDONE + REPLACE);
 
@@ -227,7 +227,7 @@ class WorkloadsIT {
     healing.comeBack("d");
     apps.setReady(replaced, true);
 
-    apps.awaitNodes("slow", "d");
+    awaitReattached("slow");
     apps.awaitEndpoints("fast", "a");
     apps.awaitNodes("careful", "a");
     assertThat(apps.nodesOf("greedy")).contains("d");
@@ -279,6 +279,22 @@ class WorkloadsIT {
     apps.awaitNodes("web", "a", "b", "c");
   }
 
+  /** The ReplicaSet itself would delete the pending pod on node b. */
+  @Test
+  void ifTheNodeReturnsFirstTheReplacementIsDeletedAndNoOtherPod() {
+    apps.create("Deployment", "web", "replicas: 3", "", "");
+    apps.run("web", "a", "d");
+    apps.awaitNodes("web", "a", "b", "d");
+    healing.policy(
+        "heal", NEVER_UNDONE + "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 0s}}]");
+    healing.die("d");
+    apps.setReady(apps.pod("web", "c"), false);
+
+    healing.comeBack("d");
+
+    apps.awaitNodes("web", "a", "b", "d");
+  }
+
   @Test
   @Tag("full")
   void aPodOnAnotherLostNodeDoesNotCountAsWorking() {
@@ -310,7 +326,7 @@ class WorkloadsIT {
 
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
     apps.awaitNodes("fast", "a");
-    apps.awaitNodes("slow", "d");
+    awaitReattached("slow");
   }
 
   @Test
@@ -330,9 +346,9 @@ class WorkloadsIT {
     apps.awaitNodes("slow", "a", "d");
 
     healing.comeBack("d");
-    apps.awaitNodes("slow", "d");
+    awaitReattached("slow");
     healing.die("d");
-    apps.awaitNodes("slow", "b", "d");
+    await("another replacement").until(() -> apps.nodesOf("slow").size() == 2);
   }
 
   @Test
@@ -373,7 +389,7 @@ class WorkloadsIT {
   void deletingThePolicyReturnsThePodToItsReplicaSet() {
     startReplacement();
     apps.kubectl("delete", "shp/" + healing.fixture.policyName("heal"));
-    apps.awaitNodes("web", "d");
+    awaitReattached("web");
   }
 
   @Test
@@ -382,6 +398,15 @@ class WorkloadsIT {
     startReplacement();
     apps.kubectl("delete", "node/" + healing.full("d"));
     apps.awaitNodes("web", "a");
+  }
+
+  private void awaitReattached(String app) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(apps.pod(app, "d").getMetadata().getLabels())
+                    .containsKey("pod-template-hash"));
+    apps.awaitNodes(app, "d");
   }
 
   private void startReplacement() {

@@ -13,6 +13,8 @@ import io.kserf.operator.healing.pods.Pods;
 import io.kserf.operator.healing.pods.SkipReason;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Durations;
+import io.kserf.operator.kubernetes.tenants.TenantLimits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +30,8 @@ import java.util.regex.Pattern;
  *       and PodDisruptionBudgets and garbage collection keep working.
  *   <li>If the replacement is ready first, the step deletes the old pod, which never gets a new
  *       request again.
- *   <li>If the old pod works first, the step <em>reattaches</em> it. The ReplicaSet then has one
- *       pod too many, and deletes the one that is not ready.
+ *   <li>If the old pod works first, the step deletes the replacement, provided that it is still not
+ *       ready, and <em>reattaches</em> the old pod.
  * </ol>
  */
 final class PodReplacement {
@@ -55,7 +57,7 @@ final class PodReplacement {
     Optional<List<Service>> servicesIn(String namespace);
   }
 
-  /** Counts the pods of a ReplicaSet and of its Deployment, without keeping them in memory. */
+  /** Counts the pods of a ReplicaSet and of its Deployment, in bounded memory. */
   static final class Replicas {
     private final ReplicaSet replicaSet;
     private final StepRequest request;
@@ -65,6 +67,9 @@ final class PodReplacement {
 
     /** The number of new pods that the ReplicaSet wants, and that do not work yet. */
     private int awaited;
+
+    /** The new pods of the ReplicaSet that are not ready. */
+    private final List<Pod> starting = new ArrayList<>();
 
     Replicas(ReplicaSet replicaSet, StepRequest request) {
       this.replicaSet = replicaSet;
@@ -81,9 +86,13 @@ final class PodReplacement {
       var node = Objects.requireNonNullElse(pod.getSpec().getNodeName(), "");
       boolean works = Pods.isReady(pod) && !request.lostNodes().contains(node);
       hasWorkingPod |= works;
-      if (Pods.isControlledBy(pod, replicaSet)
-          && ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing()))) {
+      if (!Pods.isControlledBy(pod, replicaSet)) {
+        return;
+      }
+      if ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing())) {
         awaited--;
+      } else if (!Pods.isReady(pod) && starting.size() < TenantLimits.PODS_PER_NODE) {
+        starting.add(pod);
       }
     }
 
@@ -160,9 +169,22 @@ final class PodReplacement {
       return true;
     }
     var replicas = workloads.replicasOf(replicaSet.get());
-    var siblings =
-        detached.stream().filter(it -> it.hasOwnerReferenceFor(replicaSet.get())).toList();
-    return replicas.hasWorkingPod && siblings.indexOf(pod) >= replicas.awaited;
+    return replicas.hasWorkingPod && rankOf(pod, detached, replicaSet.get()) >= replicas.awaited;
+  }
+
+  /** Returns the new pod that is starting in place of a detached pod, if it exists yet. */
+  static Optional<Pod> startingReplacementOf(Pod pod, List<Pod> detached, Workloads workloads) {
+    var replicaSet = workloads.replicaSetOf(pod).orElseThrow();
+    return workloads.replicasOf(replicaSet).starting.stream()
+        .skip(rankOf(pod, detached, replicaSet))
+        .findFirst();
+  }
+
+  private static int rankOf(Pod pod, List<Pod> detached, ReplicaSet replicaSet) {
+    return detached.stream()
+        .filter(it -> it.hasOwnerReferenceFor(replicaSet))
+        .toList()
+        .indexOf(pod);
   }
 
   /** Whether a detached pod that is not {@linkplain #isReplaced replaced} is reattached now. */

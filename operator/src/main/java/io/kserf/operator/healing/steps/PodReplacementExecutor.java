@@ -11,6 +11,7 @@ import io.kserf.operator.healing.pods.SkipReason;
 import io.kserf.operator.healing.steps.StepOutcome.PodReport;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -99,7 +100,7 @@ final class PodReplacementExecutor implements StepExecutor {
               if (PodReplacement.isReplaced(pod, detached, workloads)) {
                 delete(pod);
               } else if (PodReplacement.worksAgain(pod, request)) {
-                reattach(pod, workloads);
+                reattach(pod, detached, workloads);
               }
             });
     StepOutcome outcome;
@@ -128,7 +129,10 @@ final class PodReplacementExecutor implements StepExecutor {
                 skipped.put(ResourceNames.pathOf(pod), reason.get());
               } else if (!request.isOutdated()) {
                 var deployment = workloads.deploymentOf(pod).orElseThrow();
-                patch(pod, PodReplacement.detach(pod, deployment, request.healing()));
+                patch(
+                    pod,
+                    PodReplacement.detach(pod, deployment, request.healing()),
+                    PodRequests.pods(client));
                 patched.incrementAndGet();
               }
             });
@@ -184,7 +188,7 @@ final class PodReplacementExecutor implements StepExecutor {
               if (isNodeDeleted || PodReplacement.isReplaced(pod, detached, workloads)) {
                 delete(pod);
               } else {
-                reattach(pod, workloads);
+                reattach(pod, detached, workloads);
               }
             });
     if (refusals.isEmpty()) {
@@ -211,17 +215,28 @@ final class PodReplacementExecutor implements StepExecutor {
     return PodRequests.podsOn(request.node(), PodRequests.podsWithConsent(client));
   }
 
-  private void reattach(Pod pod, WorkloadReader workloads) {
-    patch(pod, PodReplacement.reattach(pod, workloads.replicaSetOf(pod).orElseThrow()));
+  /**
+   * Left to itself, the ReplicaSet might delete the replacement after it has started to serve, or
+   * delete another pod. This deletion fails instead if the replacement has changed since it was
+   * read. The dry run keeps a refused patch from costing one replacement after another.
+   */
+  private void reattach(Pod pod, List<Pod> detached, WorkloadReader workloads) {
+    var patch = PodReplacement.reattach(pod, workloads.replicaSetOf(pod).orElseThrow());
+    var replacement = PodReplacement.startingReplacementOf(pod, detached, workloads);
+    if (replacement.isPresent()) {
+      patch(pod, patch, PodRequests.pods(client).dryRun());
+      delete(replacement.get());
+    }
+    patch(pod, patch, PodRequests.pods(client));
   }
 
-  private void patch(Pod pod, ObjectNode patch) {
-    var pods = PodRequests.pods(client).inNamespace(pod.getMetadata().getNamespace());
+  private static void patch(Pod pod, ObjectNode patch, StreamingClient<Pod> allPods) {
+    var pods = allPods.inNamespace(pod.getMetadata().getNamespace());
     UrgentRequests.send(
         () -> pods.patch(ResourceNames.nameOf(pod), PatchType.STRATEGIC_MERGE, patch.toString()));
   }
 
-  /** The pod keeps its grace period, so it stays {@code Terminating} until its node is back. */
+  /** Deletes a pod with its grace period, unless the pod has changed since it was read. */
   private void delete(Pod pod) {
     var metadata = pod.getMetadata();
     PodRequests.delete(

@@ -297,7 +297,7 @@ final class RbacRules {
             "patch",
             "detach"),
         RbacRule.to(
-            "Step replacePods: delete a pod once its replacement is ready.",
+            "Step replacePods: delete the old pod or its replacement, once the other pod works.",
             "",
             List.of("pods"),
             "delete"));

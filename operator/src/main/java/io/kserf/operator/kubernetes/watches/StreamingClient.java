@@ -127,6 +127,11 @@ public final class StreamingClient<R extends HasMetadata> {
     return with("resourceVersion", "0");
   }
 
+  /** Has the API server check a patch without storing it. */
+  public StreamingClient<R> dryRun() {
+    return with("dryRun", "All");
+  }
+
   private StreamingClient<R> with(String parameter, String value) {
     var more = new TreeMap<>(parameters);
     more.put(parameter, value);
