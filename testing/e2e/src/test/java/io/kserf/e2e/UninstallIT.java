@@ -56,7 +56,7 @@ final class UninstallIT {
 
     assertThatThrownBy(fleet::uninstall).isInstanceOf(AssertionError.class);
     assertThat(fleet.isCordoned(node)).isTrue();
-    
+
     var log = fleet.kubectl("logs", "job/kserf-uninstall-check-see-its-log");
     assertThat(log).contains("serfhealingpolicies heal", "serfhealings", "serfclusters fleet");
     log.lines()
