@@ -91,8 +91,8 @@ class ReleaseIT {
             cluster.kubectl(
                 "get",
                 "serfhealingpolicy/heal",
-                "-o=jsonpath={.spec.clusterRef.namespace} {.spec.recovery.stableFor} {.spec.mode} {.spec.steps[3].after}"))
-        .isEqualTo("clusters 2m Observe 1m");
+                "-o=jsonpath={.spec.clusterRef.namespace} {.spec.recovery.stableFor} {.spec.mode} {.spec.steps[1].timeout}"))
+        .isEqualTo("clusters 2m Observe 5s");
   }
 
   @Test
