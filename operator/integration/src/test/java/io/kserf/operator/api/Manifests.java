@@ -148,6 +148,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {rebootTimeout: 2d}} | evidence.rebootTimeout takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {otherPodsAfter: never}}} | otherPodsAfter takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {}}, {replacePods: {otherPodsAfter: never}}]} | otherPodsAfter takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchLabels: {a: 'b c'}}} | this label is not valid
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: a, operator: In}]}} | operators In and NotIn need values
@@ -254,6 +255,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {enabled: false, otherPodsAfter: 1m}}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {}}, {replacePods: {otherPodsAfter: 2m, deleteEmptyDirData: true}}]}
       SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], memberSelector: {tags: {role: dns}}}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
       SerfHealing {%h, steps: [{cordon: {}}]}
