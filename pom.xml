@@ -40,8 +40,10 @@
     <module>agent/cli</module>
     <module>agent/app</module>
     <module>crds</module>
-    <module>operator</module>
     <module>agent/testing/simulation</module>
+    <module>operator/common</module>
+    <module>operator/healing</module>
+    <module>operator</module>
     <module>agent/integrations/discovery</module>
     <module>agent/integrations/stork</module>
     <module>agent/integrations/spring</module>

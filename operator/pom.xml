@@ -25,6 +25,16 @@
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
+      <artifactId>kserf-healing</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-operator-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
       <artifactId>kserf-rpc</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -87,6 +97,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-healing</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -140,7 +157,6 @@
             <configuration>
               <includes>
                 <include>io/kserf/operator/agents/Fake*.class</include>
-                <include>io/kserf/operator/healing/Healings*.class</include>
                 <include>io/kserf/operator/cluster/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
                 <include>io/kserf/operator/healing/fence/StubBmc*.class</include>
@@ -169,80 +185,6 @@
         <quarkus.native.additional-build-args>${native.options},${native.heap}</quarkus.native.additional-build-args>
         <quarkus.package.output-name>kserf-operator</quarkus.package.output-name>
       </properties>
-    </profile>
-    <!--
-      Mutation testing of the healing core: agent/bin/kserf-bench mutation. Each surviving mutant runs every test that covers it, so
-      the simulator and FenceExplorationTest are too slow to take part.
-    -->
-    <profile>
-      <id>mutation</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.30.2</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>1.2.3</version>
-              </dependency>
-            </dependencies>
-            <configuration>
-              <targetClasses>
-                <class>io.kserf.operator.healing.diagnosis.*</class>
-                <class>io.kserf.operator.healing.fence.FenceController</class>
-                <class>io.kserf.operator.healing.fence.FenceGate</class>
-                <class>io.kserf.operator.healing.fence.FenceMethods</class>
-                <class>io.kserf.operator.healing.fence.FencePass</class>
-                <class>io.kserf.operator.healing.fence.Fences</class>
-                <class>io.kserf.operator.healing.fence.MethodRequests</class>
-                <class>io.kserf.operator.healing.fence.TurnOff</class>
-                <class>io.kserf.operator.healing.HealingBudget*</class>
-                <class>io.kserf.operator.healing.HealingController</class>
-                <class>io.kserf.operator.healing.HealingCore*</class>
-                <class>io.kserf.operator.healing.HealingFactory</class>
-                <class>io.kserf.operator.healing.HealingPlanner</class>
-                <class>io.kserf.operator.healing.PolicyController*</class>
-                <class>io.kserf.operator.healing.Verdicts</class>
-                <class>io.kserf.operator.healing.steps.NodeMarks</class>
-                <class>io.kserf.operator.healing.traffic.DegradedConditions</class>
-                <class>io.kserf.operator.healing.traffic.LastEndpoints</class>
-                <class>io.kserf.operator.healing.traffic.NodeConditions*</class>
-                <class>io.kserf.operator.healing.traffic.PodChanges</class>
-                <class>io.kserf.operator.healing.traffic.PodReadiness</class>
-              </targetClasses>
-              <excludedClasses>*Builder*,*Test*</excludedClasses>
-              <targetTests>
-                <test>io.kserf.operator.healing.HealingCoreTest</test>
-                <test>io.kserf.operator.healing.GrayFailureTest</test>
-                <test>io.kserf.operator.healing.HealingBudgetTest</test>
-                <test>io.kserf.operator.healing.HealingPlannerTest</test>
-                <test>io.kserf.operator.healing.diagnosis.*Test</test>
-                <test>io.kserf.operator.healing.fence.FenceControllerTest</test>
-                <test>io.kserf.operator.healing.fence.FenceGateTest</test>
-                <test>io.kserf.operator.healing.steps.NodeMarksTest</test>
-                <test>io.kserf.operator.healing.traffic.*Test</test>
-              </targetTests>
-              <excludedGroups>scale</excludedGroups>
-              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-XX:+UnlockDiagnosticVMOptions,-XX:-BytecodeVerificationRemote,-Xmn200m,-Xmx1g,-Djava.util.logging.config.file=/dev/null,-Dorg.jboss.logging.provider=jdk</jvmArgs>
-              <parseSurefireConfig>false</parseSurefireConfig>
-              <!-- On a busy machine, a shorter timeout would count slow survivors as detected. -->
-              <timeoutConstant>20000</timeoutConstant>
-              <threads>2</threads>
-              <outputFormats>HTML,XML</outputFormats>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -15,11 +15,6 @@
   <properties>
     <!-- How many integration tests run at a time for each CPU. They wait for servers most of the time. -->
     <it.tests-per-cpu>3</it.tests-per-cpu>
-    <!-- The healing simulator runs in this module. -->
-    <test.jvm.options>
-      ${test.virtual-time.options} -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-      --sun-misc-unsafe-memory-access=allow
-    </test.jvm.options>
   </properties>
 
   <dependencies>
@@ -46,13 +41,6 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Healing is tested with the real engine in virtual time. -->
-    <dependency>
-      <groupId>io.kserf</groupId>
-      <artifactId>kserf-simulation</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -1,17 +1,21 @@
 package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
-import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.agents.connection.ConnectionPolicy;
 import io.kserf.operator.agents.connection.HandlerStats;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
-import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.operator.agents.membership.DisagreementTracker;
 import io.kserf.operator.agents.membership.Partitions;
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentReports;
+import io.kserf.operator.common.agents.AgentSample;
+import io.kserf.operator.common.agents.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.LostMachines;
+import io.kserf.operator.common.agents.ObserverSelection;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcKeys;
@@ -43,10 +47,6 @@ import java.util.stream.Stream;
  * {@link NodePortProber#probe} wait for the network, up to a deadline.
  */
 public final class AgentConnections implements AutoCloseable {
-  /**
-   * The number of agents that report their view. It is large enough that no single agent decides.
-   */
-  public static final int MAX_OBSERVERS = 5;
 
   /** The number of agents that are tried concurrently when a message needs a connection. */
   private static final int CONCURRENT_ATTEMPTS = 3;
@@ -424,7 +424,7 @@ public final class AgentConnections implements AutoCloseable {
       // With thousands of agents, choosing again after each report would cost too much.
       if (!candidate(report).equals(candidate(previous))
           && (connection.isObserver()
-              || observers.size() < MAX_OBSERVERS
+              || observers.size() < ObserverSelection.MAX_OBSERVERS
               || isFirstOfItsZone(connection, observers))) {
         chooseObservers();
       }

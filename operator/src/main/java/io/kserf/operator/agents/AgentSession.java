@@ -1,7 +1,7 @@
 package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
+import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;

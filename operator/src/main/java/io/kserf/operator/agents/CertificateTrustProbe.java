@@ -1,9 +1,9 @@
 package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
-import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.operator.common.agents.AgentEndpoint;
 import io.kserf.rpc.RpcException;
 import java.time.Duration;
 import java.util.Collection;

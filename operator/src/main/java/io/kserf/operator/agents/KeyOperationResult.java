@@ -1,6 +1,6 @@
 package io.kserf.operator.agents;
 
-import io.kserf.operator.kubernetes.conditions.Listing;
+import io.kserf.operator.common.util.Listing;
 import io.kserf.rpc.RpcKeys;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.kserf.operator.agents;
 
-import io.kserf.operator.kubernetes.conditions.Problem;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.ProblemException;
 
 /** Nothing was sent, because no agent could be reached. */
 public final class NoReachableAgentException extends ProblemException {

@@ -2,7 +2,8 @@ package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.agents.connection.WakeSignal;
-import io.kserf.operator.agents.membership.AgentView;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.PortProbeResult;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.rpc.protocol.RpcRequest;
@@ -17,8 +18,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -67,6 +68,7 @@ public final class NodePortProber implements AutoCloseable {
 
   // Only the probing thread uses the following fields.
   private long nextFullRound = System.nanoTime() + PROBE_INTERVAL_NANOS;
+  private boolean isFailing;
   private long nextRound = nextFullRound;
   private long retryDelayNanos = MIN_RETRY_DELAY_NANOS;
 
@@ -111,14 +113,16 @@ public final class NodePortProber implements AutoCloseable {
    * Has agents probe the nodes of failed members. Blocks for at most 1.5 s.
    *
    * @param nodes at most 100 node names
+   * @param onFailure gets the reason for each agent that could not probe
    * @return the result for each node whose port has answered before; empty if no agent can probe
    */
-  public Map<String, PortProbeResult> probe(PortProbeTarget target, Collection<String> nodes) {
+  public Map<String, PortProbeResult> probe(
+      PortProbeTarget target, Collection<String> nodes, Consumer<String> onFailure) {
     if (nodes.isEmpty()) {
       return Map.of();
     }
     var known = lastAnswers(target);
-    var probes = askAll(target, nodes.stream().sorted().toList());
+    var probes = askAll(target, nodes.stream().sorted().toList(), onFailure);
     long now = System.nanoTime();
     probes.forEach(probe -> probe.answeringFully().forEach(node -> known.put(node, now)));
     return PortProbeResult.count(target.port(), nodes, probes, known.keySet());
@@ -129,7 +133,8 @@ public final class NodePortProber implements AutoCloseable {
   }
 
   /** The results of all agents that answer in time and do not run on these nodes. */
-  private List<RpcPortProbe> askAll(PortProbeTarget target, List<String> nodes) {
+  private List<RpcPortProbe> askAll(
+      PortProbeTarget target, List<String> nodes, Consumer<String> onFailure) {
     var probers =
         agents.get().stream().filter(agent -> !nodes.contains(agent.agent().name())).toList();
     var proberNames = probers.stream().map(agent -> agent.agent().name()).toList();
@@ -139,10 +144,18 @@ public final class NodePortProber implements AutoCloseable {
       requests.add(() -> ask(agent, target, targets));
     }
     try {
-      return threads.invokeAll(requests, PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
-          .filter(answer -> answer.state() == Future.State.SUCCESS)
-          .map(Future::resultNow)
-          .toList();
+      var answers = threads.invokeAll(requests, PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      var probes = new ArrayList<RpcPortProbe>();
+      for (int i = 0; i < answers.size(); i++) {
+        var answer = answers.get(i);
+        var agent = "agent " + proberNames.get(i);
+        switch (answer.state()) {
+          case SUCCESS -> probes.add(answer.resultNow());
+          case FAILED -> onFailure.accept(agent + ": " + answer.exceptionNow().getMessage());
+          case RUNNING, CANCELLED -> onFailure.accept(agent + " has not answered in time");
+        }
+      }
+      return probes;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();
@@ -217,8 +230,15 @@ public final class NodePortProber implements AutoCloseable {
         nodes.forEach(
             node -> known.computeIfPresent(node, (_, at) -> now - at > MEMORY_NANOS ? null : at));
         lastRounds.put(target, Set.copyOf(alive));
+        isFailing = false;
       } catch (RpcException e) {
-        LOG.debug("port {} of the members was not probed", target.port(), e);
+        if (!isFailing) {
+          LOG.info(
+              "the regular probe of port {} has failed, and is repeated: {}",
+              target.port(),
+              e.getMessage());
+        }
+        isFailing = true;
       }
       haveAllAnswered &= known.keySet().containsAll(alive);
     }

@@ -2,14 +2,14 @@ package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.cluster.members.MemberSliceStore;
 import io.kserf.operator.cluster.plan.AgentInventory;
 import io.kserf.operator.cluster.plan.AgentNodes;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.kubernetes.DiffableMap;
+import io.kserf.operator.common.agents.AgentReports;
+import io.kserf.operator.common.resources.ClusterNode;
+import io.kserf.operator.common.util.DiffableMap;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.kserf.operator.kubernetes.watches.TrimmedItemStore;
 import java.util.Collection;
 import java.util.List;

@@ -41,13 +41,13 @@ import io.kserf.operator.cluster.workload.PodTemplateRevision;
 import io.kserf.operator.cluster.workload.PortConflict;
 import io.kserf.operator.cluster.workload.RejectedWrites;
 import io.kserf.operator.cluster.workload.RpcTokenProvider;
+import io.kserf.operator.common.leadership.Leadership;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.OperatorSettings;
-import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
 import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.EventSources;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
 import jakarta.inject.Singleton;
@@ -135,7 +135,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (external != null) {
       return leadership.leads()
           ? spectatorReconciler.reconcile(cluster, external, snapshots.slices, context)
-          : Leadership.postponed();
+          : UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(Leadership.RECHECK_INTERVAL);
     }
     var connections = agents.of(cluster);
     var watches = clusterWatches.of(cluster, context.getClient());

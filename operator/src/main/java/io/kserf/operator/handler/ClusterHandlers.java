@@ -1,9 +1,9 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
-import io.kserf.operator.kubernetes.tenants.TenantLimits;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.resources.ProblemException;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcRequest;

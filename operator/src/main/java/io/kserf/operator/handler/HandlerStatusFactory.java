@@ -2,9 +2,9 @@ package io.kserf.operator.handler;
 
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
+import io.kserf.operator.common.resources.Conditions;
+import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
-import io.kserf.operator.kubernetes.conditions.Conditions;
-import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

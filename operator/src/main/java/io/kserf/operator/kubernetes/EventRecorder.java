@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -51,6 +52,12 @@ public final class EventRecorder {
     } else {
       LOG.info("{} {}: {}", about.getKind(), name, text);
     }
+    recordWithoutLog(about, reason, warning, text, client);
+  }
+
+  /** Like {@link #record}, for something that has been logged already. */
+  public void recordWithoutLog(
+      HasMetadata about, String reason, boolean warning, String text, KubernetesClient client) {
     events.add(event(about, reason, warning, text), client);
   }
 

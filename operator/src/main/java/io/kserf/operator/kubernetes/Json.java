@@ -10,10 +10,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Reads and writes JSON. Equal values always produce the same text. */
 public final class Json {
@@ -62,12 +59,5 @@ public final class Json {
       }
       return serializer;
     }
-  }
-
-  /** The name of a constant as Kubernetes writes it: {@code NODE_DOWN} is NodeDown. */
-  public static String nameOf(Enum<?> constant) {
-    return Arrays.stream(constant.name().split("_"))
-        .map(part -> part.charAt(0) + part.substring(1).toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining());
   }
 }

@@ -1,5 +1,6 @@
 package io.kserf.operator.kubernetes;
 
+import io.kserf.operator.common.agents.AgentTimeouts;
 import java.time.Duration;
 import java.util.Set;
 

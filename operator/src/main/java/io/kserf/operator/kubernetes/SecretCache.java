@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;

@@ -9,8 +9,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -25,17 +25,17 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
   private static final int ATTEMPTS = 10;
 
   private final Supplier<P> newObject;
-  private final Clock clock;
+  private final InstantSource clock;
   private final boolean isUrgent;
 
   /**
    * @param newObject creates an empty object of the kind
    */
-  public StatusPatcher(Supplier<P> newObject, Clock clock) {
+  public StatusPatcher(Supplier<P> newObject, InstantSource clock) {
     this(newObject, clock, false);
   }
 
-  private StatusPatcher(Supplier<P> newObject, Clock clock, boolean isUrgent) {
+  private StatusPatcher(Supplier<P> newObject, InstantSource clock, boolean isUrgent) {
     this.newObject = newObject;
     this.clock = clock;
     this.isUrgent = isUrgent;

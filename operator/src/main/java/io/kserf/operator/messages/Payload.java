@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.messages.KeyRef;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
+import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,11 @@ package io.kserf.operator.messages;
 
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
+import io.kserf.healing.actions.steps.Environment;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.handler.HandlerRegistry;
-import io.kserf.operator.kubernetes.conditions.Problem;
-import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.operator.kubernetes.watches.Fields;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -2,9 +2,10 @@ package io.kserf.operator.messages;
 
 import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
+import io.kserf.healing.actions.steps.Environment;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.handler.HandlerRegistry;
-import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import java.time.temporal.ChronoUnit;
 
 /**

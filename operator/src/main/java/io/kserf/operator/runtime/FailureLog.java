@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.kserf.operator.runtime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.operator.common.leadership.LeaderElection;
 import io.kserf.operator.kubernetes.apiserver.ApiConnections;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.leadership.LeaderElection;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -43,5 +43,10 @@ final class LeaseStore implements LeaderElection.Store {
       }
       throw e;
     }
+  }
+
+  @Override
+  public String describe(KubernetesClientException failure) {
+    return ApiServerErrors.of(failure);
   }
 }

@@ -2,7 +2,7 @@ package io.kserf.operator.runtime;
 
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.kserf.operator.agents.AgentEventSource;
-import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.operator.common.leadership.Leadership;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

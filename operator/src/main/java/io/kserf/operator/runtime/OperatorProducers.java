@@ -10,17 +10,17 @@ import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.healing.evidence.MonotonicClock;
 import io.kserf.operator.agents.AgentEventSource;
-import io.kserf.operator.healing.HealingRunner;
-import io.kserf.operator.healing.MonotonicClock;
+import io.kserf.operator.common.agents.AgentTimeouts;
+import io.kserf.operator.common.leadership.LeaderElection;
+import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.healing.fence.SerfFenceReconciler;
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.healing.policy.PolicyLoop;
 import io.kserf.operator.kubernetes.OperatorProperties;
 import io.kserf.operator.kubernetes.OperatorSettings;
 import io.kserf.operator.kubernetes.apiserver.ApiConnections;
 import io.kserf.operator.kubernetes.apiserver.RequestTimeout;
-import io.kserf.operator.kubernetes.leadership.LeaderElection;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
 import io.quarkiverse.operatorsdk.runtime.QuarkusControllerConfiguration;
@@ -58,18 +58,18 @@ final class OperatorProducers {
   @Produces
   @Singleton
   NodeWatch nodes() {
-    return new NodeWatch(HealingRunner.nodeStore());
+    return new NodeWatch(PolicyLoop.nodeStore());
   }
 
   @Produces
   @Singleton
-  HealingRunner healing(
+  PolicyLoop healing(
       OperatorSettings settings,
       AgentEventSource agents,
       NodeWatch nodes,
       Leadership leadership,
       Clock clock) {
-    return new HealingRunner(settings, agents, nodes, leadership, clock);
+    return new PolicyLoop(settings, agents, nodes, leadership, clock);
   }
 
   @Produces

@@ -2,9 +2,9 @@ package io.kserf.operator.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.kubernetes.OperatorProperties;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.leadership.StandbyPlacement;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
 import jakarta.inject.Singleton;

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.service.EndpointPort;
 import io.kserf.api.v1alpha1.service.SerfServiceSpec;
 import io.kserf.node.address.HostPort;
 import io.kserf.operator.agents.membership.MemberMatcher;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
+import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.service.EndpointSlices.EndpointSliceKey;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.ForZone;
 import io.kserf.api.v1alpha1.service.SerfService;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.SlicePartitioner;
 import io.kserf.operator.service.EndpointSelection.MemberEndpoint;
 import java.util.Collection;

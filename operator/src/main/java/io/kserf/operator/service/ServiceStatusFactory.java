@@ -2,9 +2,9 @@ package io.kserf.operator.service;
 
 import io.kserf.api.v1alpha1.service.SerfService;
 import io.kserf.api.v1alpha1.service.SerfServiceStatus;
-import io.kserf.operator.kubernetes.conditions.Conditions;
-import io.kserf.operator.kubernetes.conditions.Listing;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Conditions;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.util.Listing;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

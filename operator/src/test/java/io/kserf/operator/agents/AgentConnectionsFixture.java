@@ -2,9 +2,9 @@ package io.kserf.operator.agents;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.membership.ClusterView;
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.operator.agents.connection.AgentConnection;
-import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.ConnectionPolicy;
 import io.kserf.operator.agents.connection.TlsFiles;
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentSample;
+import io.kserf.operator.common.agents.AgentTimeouts;
+import io.kserf.operator.common.agents.ObserverSelection;
 import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
@@ -243,12 +245,12 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     clusterOf(all.toArray(FakeAgent[]::new));
 
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
-    awaitVoters(AgentConnections.MAX_OBSERVERS);
+    awaitVoters(ObserverSelection.MAX_OBSERVERS);
     awaitThat(
-        () -> all.stream().mapToInt(FakeAgent::connected).sum() == AgentConnections.MAX_OBSERVERS);
+        () -> all.stream().mapToInt(FakeAgent::connected).sum() == ObserverSelection.MAX_OBSERVERS);
 
     // An observer that is gone is replaced by an agent that was only polled.
-    var gone = awaitVoters(AgentConnections.MAX_OBSERVERS).getFirst();
+    var gone = awaitVoters(ObserverSelection.MAX_OBSERVERS).getFirst();
     all.stream().filter(a -> a.agent().name().equals(gone)).forEach(FakeAgent::close);
 
     awaitThat(() -> view().voters().size() == 5 && !view().voters().contains(gone));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.operator.agents.AgentSession.Receipt;
-import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcQueryRecord;

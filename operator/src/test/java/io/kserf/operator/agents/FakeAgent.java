@@ -1,7 +1,7 @@
 package io.kserf.operator.agents;
 
-import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.RpcCredentials;
+import io.kserf.operator.common.agents.AgentEndpoint;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcEncoder;

@@ -6,7 +6,7 @@ import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.common.agents.AgentReport;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.time.Instant;

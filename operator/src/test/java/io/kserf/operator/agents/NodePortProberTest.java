@@ -5,6 +5,7 @@ import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.operator.common.agents.PortProbeResult;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ class NodePortProberTest {
 
   /** On a busy machine an agent may answer too late for a probe; then it does not count. */
   private void awaitProbe(Consumer<Map<String, PortProbeResult>> expected) {
-    await().untilAsserted(() -> expected.accept(nodePortProber.probe(PORT, OTHERS)));
+    await().untilAsserted(() -> expected.accept(nodePortProber.probe(PORT, OTHERS, _ -> {})));
   }
 
   @Test
@@ -87,7 +88,7 @@ class NodePortProberTest {
 
     b.reaches();
 
-    assertThat(nodePortProber.probe(PORT, OTHERS)).isEmpty();
+    assertThat(nodePortProber.probe(PORT, OTHERS, _ -> {})).isEmpty();
   }
 
   /** It may still write to its disks over the second network. */
@@ -129,7 +130,7 @@ class NodePortProberTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(next.portProber().probe(PORT, Set.of("d")))
+                  assertThat(next.portProber().probe(PORT, Set.of("d"), _ -> {}))
                       .isEqualTo(Map.of("d", new PortProbeResult(PORT.port(), 2, 0))));
     }
   }
@@ -151,14 +152,14 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
     nodePortProber.register("policy", PORT);
-    await().until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
+    await().until(() -> nodePortProber.probe(PORT, OTHERS, _ -> {}).containsKey("c"));
 
     a.reaches("b", "c", "d");
     b.reaches("a", "c", "d");
 
     await()
         .atMost(Duration.ofSeconds(25)) // The next regular round comes later.
-        .until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("d"));
+        .until(() -> nodePortProber.probe(PORT, OTHERS, _ -> {}).containsKey("d"));
   }
 
   @Test
@@ -166,9 +167,9 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
     nodePortProber.register("policy", PORT);
-    await().until(() -> nodePortProber.probe(PORT, OTHERS).containsKey("c"));
+    await().until(() -> nodePortProber.probe(PORT, OTHERS, _ -> {}).containsKey("c"));
 
-    assertThat(nodePortProber.probe(PORT, OTHERS)).doesNotContainKey("d");
+    assertThat(nodePortProber.probe(PORT, OTHERS, _ -> {})).doesNotContainKey("d");
   }
 
   @Test

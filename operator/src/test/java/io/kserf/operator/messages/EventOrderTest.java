@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.MemberSelector;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Problem;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;

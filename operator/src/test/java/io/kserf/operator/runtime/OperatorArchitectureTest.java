@@ -20,6 +20,10 @@ class OperatorArchitectureTest {
   static final ArchRule packagesHaveNoCycles =
       slices().matching("io.kserf.operator.(*)..").should().beFreeOfCycles();
 
+  @ArchTest
+  static final ArchRule theKindsOfHealingHaveNoCycles =
+      slices().matching("io.kserf.operator.healing.(*)..").should().beFreeOfCycles();
+
   /** By default the SDK gives up after five attempts, and a deleted object keeps its finalizer. */
   @ArchTest
   static void everyReconcilerRetriesForeverWithGrowingPauses(JavaClasses classes) {

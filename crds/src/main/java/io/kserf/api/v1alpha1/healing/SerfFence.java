@@ -37,6 +37,12 @@ public final class SerfFence extends CustomResource<SerfFenceSpec, SerfFenceStat
   /** If this annotation is {@code true}, the operator neither switches nor releases the machine. */
   public static final String TAKEN_OVER_ANNOTATION = "kserf.io/taken-over";
 
+  /**
+   * A fence gets this finalizer before it changes anything. Unlike the status, the finalizer
+   * survives a restore by a backup tool.
+   */
+  public static final String FINALIZER = "serffences.kserf.io/finalizer";
+
   private static final long serialVersionUID = 1L;
 
   /** Returns the status, which is empty until the operator has seen the fence. */

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
 
 /** Defines what the operator does to a node that is down, and within which limits. */
 @Group("kserf.io")
@@ -44,4 +45,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 public final class SerfHealingPolicy
     extends CustomResource<SerfHealingPolicySpec, SerfHealingPolicyStatus> {
   private static final long serialVersionUID = 1L;
+
+  /** Returns the status, which is empty until the operator has seen the policy. */
+  public SerfHealingPolicyStatus statusOrEmpty() {
+    return Objects.requireNonNullElseGet(getStatus(), SerfHealingPolicyStatus::empty);
+  }
 }

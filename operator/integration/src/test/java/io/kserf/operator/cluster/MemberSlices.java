@@ -1,10 +1,10 @@
 package io.kserf.operator.cluster;
 
 import io.kserf.api.v1alpha1.members.ObservedMember;
-import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.operator.agents.membership.ClusterView;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.NodeMetadata;
+import io.kserf.operator.common.agents.AgentView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.fixtures.HangingWebhook;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

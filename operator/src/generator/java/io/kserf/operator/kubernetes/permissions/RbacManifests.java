@@ -1,6 +1,6 @@
 package io.kserf.operator.kubernetes.permissions;
 
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

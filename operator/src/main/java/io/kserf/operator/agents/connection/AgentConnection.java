@@ -1,6 +1,8 @@
 package io.kserf.operator.agents.connection;
 
-import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.common.agents.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.rpc.ReconnectOptions;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;

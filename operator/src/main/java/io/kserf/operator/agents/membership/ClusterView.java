@@ -1,6 +1,8 @@
 package io.kserf.operator.agents.membership;
 
-import io.kserf.operator.kubernetes.DiffableMap;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.MemberObservation;
+import io.kserf.operator.common.util.DiffableMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

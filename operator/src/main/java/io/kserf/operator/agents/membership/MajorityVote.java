@@ -1,6 +1,7 @@
 package io.kserf.operator.agents.membership;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.common.agents.MemberObservation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

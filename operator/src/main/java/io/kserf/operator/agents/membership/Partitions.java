@@ -1,5 +1,6 @@
 package io.kserf.operator.agents.membership;
 
+import io.kserf.operator.common.agents.AgentView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

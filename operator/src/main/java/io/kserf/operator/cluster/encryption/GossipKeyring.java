@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.encryption;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.common.util.Digest;
 import io.kserf.operator.kubernetes.Json;
 import java.util.Base64;
 import java.util.Collection;

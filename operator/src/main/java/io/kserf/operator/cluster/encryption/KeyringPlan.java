@@ -7,7 +7,7 @@ import io.kserf.operator.agents.KeyOperation.Type;
 import io.kserf.operator.agents.KeyOperationResult;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.NoReachableAgentException;
-import io.kserf.operator.kubernetes.conditions.Listing;
+import io.kserf.operator.common.util.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

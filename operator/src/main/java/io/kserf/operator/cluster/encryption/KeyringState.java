@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.encryption;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Problem;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.encryption;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
-import io.kserf.operator.kubernetes.conditions.Listing;
+import io.kserf.operator.common.util.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -3,8 +3,8 @@ package io.kserf.operator.cluster.encryption;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.SecretRef;
+import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.kubernetes.Secrets;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys from a Secret that a user maintains. */

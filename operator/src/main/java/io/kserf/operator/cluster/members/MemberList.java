@@ -3,11 +3,11 @@ package io.kserf.operator.cluster.members;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.membership.ClusterView;
-import io.kserf.operator.agents.membership.MemberObservation;
-import io.kserf.operator.kubernetes.DiffableMap;
-import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.common.agents.MemberObservation;
+import io.kserf.operator.common.agents.ObserverSelection;
+import io.kserf.operator.common.util.DiffableMap;
+import io.kserf.operator.common.util.Enums;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -217,7 +217,7 @@ public final class MemberList {
         && nodeMetadata.agents().contains(member.name())) {
       return Optional.of(member);
     }
-    int asked = Math.min(nodeMetadata.agents().size(), AgentConnections.MAX_OBSERVERS);
+    int asked = Math.min(nodeMetadata.agents().size(), ObserverSelection.MAX_OBSERVERS);
     boolean enoughVoters = view.voters().size() * 2 > asked;
     boolean longAgo =
         Optional.ofNullable(member.lastTransitionTime())
@@ -279,7 +279,7 @@ public final class MemberList {
       }
 
       String reason() {
-        return "Member" + Json.nameOf(this);
+        return "Member" + Enums.nameOf(this);
       }
     }
 

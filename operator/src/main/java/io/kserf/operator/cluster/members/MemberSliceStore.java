@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.operator.cluster.members.MemberList.MembershipChange;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.SlicePartitioner;
 import io.kserf.operator.kubernetes.watches.OwnedObjectWatches;
 import io.kserf.operator.kubernetes.watches.TrimmedItemStore;

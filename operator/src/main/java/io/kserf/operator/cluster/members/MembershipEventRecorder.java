@@ -3,8 +3,8 @@ package io.kserf.operator.cluster.members;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.cluster.members.MemberList.MembershipChange;
+import io.kserf.operator.common.util.Listing;
 import io.kserf.operator.kubernetes.EventRecorder;
-import io.kserf.operator.kubernetes.conditions.Listing;
 import java.util.List;
 import java.util.stream.Stream;
 

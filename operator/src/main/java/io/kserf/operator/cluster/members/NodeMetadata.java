@@ -1,6 +1,6 @@
 package io.kserf.operator.cluster.members;
 
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

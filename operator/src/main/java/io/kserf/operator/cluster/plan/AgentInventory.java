@@ -1,10 +1,10 @@
 package io.kserf.operator.cluster.plan;
 
-import io.kserf.operator.agents.AgentReports;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.membership.ClusterView;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentReports;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;

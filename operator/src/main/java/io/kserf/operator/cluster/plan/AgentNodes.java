@@ -1,11 +1,11 @@
 package io.kserf.operator.cluster.plan;
 
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
-import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.cluster.members.NodeMetadata;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.SeedList;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.agents.AgentEndpoint;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.spectator;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.RepeatedWork;
-import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.operator.agents.membership.ClusterView;
-import io.kserf.operator.agents.membership.MemberObservation;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.MemberObservation;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;

@@ -2,14 +2,14 @@ package io.kserf.operator.cluster.status;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.cluster.plan.Rollout;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.conditions.Listing;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.Listing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

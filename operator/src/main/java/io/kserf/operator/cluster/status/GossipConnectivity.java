@@ -4,11 +4,11 @@ import static io.kserf.swim.EncryptionMismatch.NONE;
 
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.resources.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.workload;
 
 import io.kserf.operator.cluster.encryption.GossipKeyring;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Problem;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;

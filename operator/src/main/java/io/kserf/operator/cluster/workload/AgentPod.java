@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.node.address.HostPort;
-import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentEndpoint;
 import io.kserf.operator.kubernetes.watches.Fields;
 import java.util.Collection;
 import java.util.Comparator;

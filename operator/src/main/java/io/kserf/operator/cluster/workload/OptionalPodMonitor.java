@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.time.Clock;
 import java.time.Duration;

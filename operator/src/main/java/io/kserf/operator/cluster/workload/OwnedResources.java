@@ -9,7 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.cluster.certificates.CertificateRotation;
 import io.kserf.operator.cluster.encryption.KeyringSecret;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
 import java.time.Clock;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.workload;
 
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.conditions.Problem;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.resources.ClusterNode;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

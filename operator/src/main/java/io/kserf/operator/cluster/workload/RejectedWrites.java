@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.kubernetes.ClusterCache;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.node.address.HostPort;
 import io.kserf.operator.cluster.members.MemberList;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -13,10 +13,12 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.operator.healing.steps.HookRequest;
+import io.kserf.healing.actions.fence.PowerResult;
+import io.kserf.healing.actions.fence.VerifiedSecrets;
+import io.kserf.healing.actions.steps.HookRequest;
+import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.operator.healing.steps.JobExecutor;
 import io.kserf.operator.healing.steps.JobFactory;
-import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.kubernetes.Secrets;
 import java.util.Objects;
 

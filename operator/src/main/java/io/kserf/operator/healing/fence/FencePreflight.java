@@ -5,14 +5,18 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.operator.healing.BackgroundValue;
-import io.kserf.operator.healing.diagnosis.NodeHealth;
-import io.kserf.operator.healing.diagnosis.NodeSnapshot;
-import io.kserf.operator.healing.steps.HookRequest;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.healing.actions.fence.PowerResult;
+import io.kserf.healing.actions.fence.PreflightSummary;
+import io.kserf.healing.actions.fence.VerifiedSecrets;
+import io.kserf.healing.actions.steps.HookRequest;
+import io.kserf.healing.diagnosis.NodeHealth;
+import io.kserf.healing.evidence.Evidence;
+import io.kserf.healing.permission.Action;
+import io.kserf.healing.permission.Permissions;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.Instants;
+import io.kserf.operator.kubernetes.BackgroundValue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import java.time.Clock;
@@ -63,9 +67,9 @@ public final class FencePreflight implements AutoCloseable {
 
   private final FenceExecutor executor;
   private final KubernetesClient client;
-  private final Leadership leadership;
+  private final Permissions permissions;
   private final Clock clock;
-  private final Runnable changed;
+  private final BackgroundValue.Listener listener;
   private final Semaphore permits = new Semaphore(4, true);
   private final AtomicInteger failing = new AtomicInteger();
   private final Map<Key, Check> checks = new ConcurrentHashMap<>();
@@ -84,67 +88,55 @@ public final class FencePreflight implements AutoCloseable {
     }
   }
 
-  /**
-   * The state of all checks.
-   *
-   * @param failures one line for each failed check
-   * @param verifiedSecrets see {@code status.verifiedSecrets}
-   */
-  public record Summary(
-      int nodes, int pending, List<String> failures, List<String> verifiedSecrets) {}
-
-  private final class Check {
-    final BackgroundValue<Result> value = new BackgroundValue<>(clock, this::onResult);
+  private final class Check implements BackgroundValue.Listener {
+    final BackgroundValue<Result> value = new BackgroundValue<>(clock, this);
     volatile @Nullable Result last;
     volatile boolean isCancelled;
 
     /** In a large cluster the results arrive for minutes, so only the last one triggers a pass. */
-    private void onResult() {
+    @Override
+    public void onChange() {
       if (!permits.hasQueuedThreads()) {
-        changed.run();
+        listener.onChange();
       }
+    }
+
+    @Override
+    public void onFailure(String reason) {
+      listener.onFailure(reason);
     }
   }
 
-  /**
-   * @param changed is called, on any thread, when there are new results
-   */
   public FencePreflight(
       FenceExecutor executor,
       KubernetesClient client,
-      Leadership leadership,
+      Permissions permissions,
       Clock clock,
-      Runnable changed) {
+      BackgroundValue.Listener listener) {
     this.executor = executor;
     this.client = client;
-    this.leadership = leadership;
+    this.permissions = permissions;
     this.clock = clock;
-    this.changed = changed;
+    this.listener = listener;
   }
 
   /**
    * Starts the checks that are due. Returns empty if the policy selects no node, or has no method
    * that can be checked.
    */
-  public Optional<Summary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
+  public Optional<PreflightSummary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
     var healthy =
-        nodes.stream().filter(node -> node.member() == NodeSnapshot.MemberState.ALIVE).toList();
-    // A policy that only observes, or is paused, creates no Jobs.
-    boolean mayRunJobs =
-        policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE
-            && !policy.getSpec().suspend();
+        nodes.stream().filter(node -> node.member() == Evidence.MemberState.ALIVE).toList();
+    boolean mayRunJobs = permissions.allows(new Action.ChangeCluster(policy.getSpec()));
     var keys = keysOf(policy, healthy, mayRunJobs);
     checks.forEach((key, check) -> check.isCancelled |= !keys.contains(key));
     checks.keySet().retainAll(keys);
     var failures = new ArrayList<String>();
     // The status is the memory, because the node may fail together with this operator.
     var verified = new TreeMap<String, String>();
-    Optional.ofNullable(policy.getStatus())
-        .ifPresent(
-            status ->
-                status
-                    .verifiedSecrets()
-                    .forEach(digest -> verified.put(VerifiedSecrets.prefixOf(digest), digest)));
+    for (var digest : policy.statusOrEmpty().verifiedSecrets()) {
+      verified.put(VerifiedSecrets.prefixOf(digest), digest);
+    }
     verified
         .keySet()
         .retainAll(
@@ -168,11 +160,10 @@ public final class FencePreflight implements AutoCloseable {
         pending++;
       } else if (result.hasPassed()) {
         verified.put(prefixOf(key), result.power().secret());
-      } else if (result.power().kind() != PowerResult.Kind.OFF) {
-        failures.add("node %s: %s".formatted(key.node().name(), result.power().message()));
       } else {
-        failures.add("node %s: %s".formatted(key.node().name(), FOUND_OFF));
-        if (Fences.ageOf(result.readAt(), clock.instant()).compareTo(GOSSIP_DELAY) > 0) {
+        failures.add(describeFailure(key.node().name(), result.power()));
+        if (result.power().kind() == PowerResult.Kind.OFF
+            && Instants.ageOf(result.readAt(), clock.instant()).compareTo(GOSSIP_DELAY) > 0) {
           verified.remove(prefixOf(key));
         }
       }
@@ -189,7 +180,13 @@ public final class FencePreflight implements AutoCloseable {
     return keys.isEmpty() && keysOf(policy, nodes, mayRunJobs).isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Summary(healthy.size(), pending, failures, List.copyOf(verified.values())));
+            new PreflightSummary(
+                healthy.size(), pending, failures, List.copyOf(verified.values())));
+  }
+
+  private static String describeFailure(String node, PowerResult power) {
+    return "node %s: %s"
+        .formatted(node, power.kind() == PowerResult.Kind.OFF ? FOUND_OFF : power.message());
   }
 
   private static Set<Key> keysOf(
@@ -220,7 +217,7 @@ public final class FencePreflight implements AutoCloseable {
   private Result refresh(SerfHealingPolicy policy, String node, Fence.Device device, Check check) {
     permits.acquireUninterruptibly();
     try {
-      if (check.isCancelled || !leadership.leads()) {
+      if (check.isCancelled || !permissions.allows(new Action.Reconcile())) {
         throw new CancellationException();
       }
       var namespace = policy.getSpec().clusterRef().namespace();
@@ -231,6 +228,9 @@ public final class FencePreflight implements AutoCloseable {
           || !clock.instant().isBefore(result.expiresAt())) {
         result = readPowerState(policy, node, device, version);
         check.last = result;
+        if (!result.hasPassed()) {
+          listener.onFailure(describeFailure(node, result.power()));
+        }
       }
       return result;
     } catch (InterruptedException e) {

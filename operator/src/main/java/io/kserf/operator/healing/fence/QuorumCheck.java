@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.kserf.operator.healing.fence.FenceEffect.Quorum;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.healing.permission.Quorum;
+import io.kserf.operator.common.resources.ClusterNode;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,7 +32,7 @@ final class QuorumCheck {
    * @param nodes all Nodes
    */
   static Quorum without(String name, Collection<Node> nodes, KubernetesClient client) {
-    var members = nodes.stream().filter(FenceGate::isControlPlane).toList();
+    var members = nodes.stream().filter(ClusterNode::isControlPlane).toList();
     var slice =
         UrgentRequests.send(
             client.resources(EndpointSlice.class).inNamespace("default").withName("kubernetes")

@@ -17,44 +17,41 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
-import io.kserf.operator.healing.HealingRunner;
-import io.kserf.operator.healing.fence.FenceEffect.CancelJobs;
-import io.kserf.operator.healing.fence.FenceEffect.CheckQuorum;
-import io.kserf.operator.healing.fence.FenceEffect.Delete;
-import io.kserf.operator.healing.fence.FenceEffect.ListFences;
-import io.kserf.operator.healing.fence.FenceEffect.Observe;
-import io.kserf.operator.healing.fence.FenceEffect.Power;
-import io.kserf.operator.healing.fence.FenceEffect.ReleaseLeases;
-import io.kserf.operator.healing.fence.FenceEffect.ReleasePods;
-import io.kserf.operator.healing.fence.FenceEffect.RunHook;
-import io.kserf.operator.healing.fence.FenceEffect.SetFinalizer;
-import io.kserf.operator.healing.fence.FenceEffect.Wait;
-import io.kserf.operator.healing.fence.FenceEffect.WriteMarks;
-import io.kserf.operator.healing.fence.FenceEffect.WriteStatus;
+import io.kserf.healing.actions.fence.FenceClient;
+import io.kserf.healing.actions.fence.FenceClient.Observation;
+import io.kserf.healing.actions.fence.FenceController;
+import io.kserf.healing.actions.fence.Fences;
+import io.kserf.healing.actions.fence.PowerResult;
+import io.kserf.healing.actions.steps.HookRequest;
+import io.kserf.healing.actions.steps.NodeMarks;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.permission.Quorum;
+import io.kserf.healing.permission.Verdict.Diagnosed;
+import io.kserf.operator.common.resources.Conditions;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.Enums;
 import io.kserf.operator.healing.steps.JobExecutor;
 import io.kserf.operator.healing.steps.NodeMarkExecutor;
-import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.healing.steps.StepExecutors;
+import io.kserf.operator.healing.steps.VerdictSource;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.OperatorSettings;
-import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.RequestTimeout;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
-import io.kserf.operator.kubernetes.conditions.Conditions;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import jakarta.inject.Singleton;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,9 +59,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 
-/** Performs the effects that a {@link FenceController} requests for a SerfFence. */
+/** Runs a {@link FenceController} for each SerfFence, and sends its requests. */
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 500, maxInterval = 5_000)
 @ControllerConfiguration(
@@ -76,8 +73,8 @@ import java.util.concurrent.ThreadLocalRandom;
     // The controller manages the finalizer itself, and continues while a fence is being deleted.
     triggerReconcilerOnAllEvents = true)
 public final class SerfFenceReconciler implements Reconciler<SerfFence> {
-  private final HealingRunner runner;
-  private final Leadership leadership;
+  private final VerdictSource policies;
+
   private final NodeWatch nodes;
   private final FenceExecutor executor;
   private final PodRequests podRequests = new PodRequests();
@@ -91,13 +88,12 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
   /** Limits the passes that may wait for a silent BMC, so that other reconcilers get threads. */
   private final Semaphore passes = new Semaphore(12);
 
-  public SerfFenceReconciler(
-      OperatorSettings settings, HealingRunner runner, NodeWatch nodes, Leadership leadership) {
-    this.runner = runner;
+  public SerfFenceReconciler(OperatorSettings settings, VerdictSource policies, NodeWatch nodes) {
+    this.policies = policies;
     this.nodes = nodes;
-    this.leadership = leadership;
+
     executor = new FenceExecutor(settings.agentImage());
-    statusPatcher = new StatusPatcher<>(SerfFence::new, runner.clock()).urgent();
+    statusPatcher = new StatusPatcher<>(SerfFence::new, policies.environment().clock()).urgent();
     events = new EventRecorder(settings.instance());
   }
 
@@ -106,123 +102,144 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
     var control = UpdateControl.<SerfFence>noUpdate();
     var watched = context.getPrimaryCache().list().toList();
     updateMetric(watched);
-    if (context.isPrimaryResourceDeleted() || !runner.manages(fence.getSpec().clusterRef())) {
+    if (context.isPrimaryResourceDeleted() || !policies.manages(fence.getSpec().clusterRef())) {
       return control;
     }
     boolean hasPermit = passes.tryAcquire();
     try {
-      var inputs =
-          new FenceController.Inputs(
-              () -> runner.evidenceFor(fence),
-              () -> watched,
-              leadership,
-              runner.clock(),
-              ThreadLocalRandom.current());
-      perform(FenceController.start(fence, inputs, hasPermit), fence, context)
-          .ifPresent(control::rescheduleAfter);
+      var pause =
+          FenceController.run(
+              fence, new Client(fence, watched, context), policies.environment(), hasPermit);
+      if (pause.isPresent()) {
+        return control.rescheduleAfter(pause.get());
+      }
+      context.getClient().resource(fence).delete();
       return control;
     } finally {
       passes.release(hasPermit ? 1 : 0);
     }
   }
 
-  /** Returns the pause until the next pass; empty if the fence needs none. */
-  private Optional<Duration> perform(
-      FenceEffect first, SerfFence fence, Context<SerfFence> context) {
-    var client = context.getClient();
-    // The timeout must exceed the time that the API server waits for an admission webhook.
-    var patient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
-    var spec = fence.getSpec();
-    var effect = first;
-    while (true) {
-      switch (effect) {
-        case Wait(var pause) -> {
-          return Optional.of(pause);
-        }
-        case Delete() -> {
-          client.resource(fence).delete();
-          return Optional.empty();
-        }
-        case Observe(var then) -> effect = then.apply(executor.observe(spec, client));
-        case CheckQuorum(var then) ->
-            effect =
-                then.apply(
-                    QuorumCheck.without(spec.node().name(), nodes.snapshot().values(), client));
-        case ListFences(var then) ->
-            effect =
-                then.apply(
-                    UrgentRequests.send(() -> client.resources(SerfFence.class).list().getItems()));
-        case WriteStatus(var current, var status, var then) -> {
-          var written = statusPatcher.patchIfUnchanged(current, status, context);
-          recordChanges(current, status, client);
-          effect = then.apply(written);
-        }
-        case SetFinalizer change -> effect = change.then().apply(setFinalizer(change, context));
-        case Power(var method, var action, var node, var request, var then) ->
-            effect = then.apply(executor.power(method, action, node, request, patient));
-        case RunHook(var hook, var request, var then) ->
-            effect = then.apply(executor.runHook(hook, request, patient));
-        case CancelJobs(var request, var then) -> {
-          new JobExecutor(patient).cancel(request);
-          effect = then.get();
-        }
-        case ReleaseLeases(var failureTime, var mayAct, var then) ->
-            effect =
-                then.apply(
-                    StepExecutors.retryIfRefused(
-                        () ->
-                            new LeaseReleaseExecutor(patient, spec.node().name(), mayAct)
-                                .execute(failureTime)));
-        case ReleasePods(var proofTime, var mayAct, var then) ->
-            effect =
-                then.apply(
-                    StepExecutors.retryIfRefused(
-                        () ->
-                            new PodReleaseExecutor(patient, podRequests)
-                                .execute(spec.node().name(), proofTime, mayAct)));
-        case WriteMarks(var node, var marks, var then) ->
-            effect = then.apply(writeMarks(node, marks, patient));
+  /** The requests of one reconciliation. */
+  private final class Client implements FenceClient {
+    private final SerfFence reconciled;
+    private final String nodeName;
+    private final List<SerfFence> watched;
+    private final Context<SerfFence> context;
+    private final KubernetesClient client;
+
+    /** Its timeout exceeds the time that the API server waits for an admission webhook. */
+    private final KubernetesClient patientClient;
+
+    Client(SerfFence reconciled, List<SerfFence> watched, Context<SerfFence> context) {
+      this.reconciled = reconciled;
+      this.watched = watched;
+      this.context = context;
+      nodeName = reconciled.getSpec().node().name();
+      client = context.getClient();
+      patientClient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
+    }
+
+    @Override
+    public Optional<Diagnosed> verdict() {
+      return policies.verdicts().of(reconciled);
+    }
+
+    @Override
+    public List<SerfFence> watchedFences() {
+      return watched;
+    }
+
+    @Override
+    public Observation observe() {
+      return executor.observe(reconciled.getSpec(), client);
+    }
+
+    @Override
+    public Quorum checkQuorum() {
+      return QuorumCheck.without(nodeName, nodes.snapshot().values(), client);
+    }
+
+    @Override
+    public List<SerfFence> listFences() {
+      return UrgentRequests.send(() -> client.resources(SerfFence.class).list().getItems());
+    }
+
+    @Override
+    public SerfFence writeStatus(SerfFence fence, SerfFenceStatus status) {
+      var written = statusPatcher.patchIfUnchanged(fence, status, context);
+      recordChanges(fence, status, client);
+      return written;
+    }
+
+    /** Writes through the SDK, so that the next pass has the result. */
+    @Override
+    public SerfFence setFinalizer(SerfFence fence, boolean isPresent) {
+
+      var finalizers = new ArrayList<>(fence.getFinalizers());
+      finalizers.remove(SerfFence.FINALIZER);
+      if (isPresent) {
+        finalizers.add(SerfFence.FINALIZER);
+      }
+      var patch =
+          Json.write(
+              Map.of(
+                  "metadata",
+                  Map.of(
+                      "resourceVersion",
+                      fence.getMetadata().getResourceVersion(),
+                      "finalizers",
+                      finalizers,
+                      "labels",
+                      Fences.labelsOf(fence))));
+      var resource = client.resource(fence);
+      return context
+          .resourceOperations()
+          .resourcePatch(
+              fence,
+              _ ->
+                  UrgentRequests.send(
+                      () -> resource.patch(PatchContext.of(PatchType.JSON_MERGE), patch)),
+              context.eventSourceRetriever().getControllerEventSource());
+    }
+
+    @Override
+    public PowerResult power(PowerRequest power) {
+      return executor.power(
+          power.method(), power.action(), power.node(), power.request(), patientClient);
+    }
+
+    @Override
+    public StepOutcome runHook(Fence.Hook hook, HookRequest request) {
+      return executor.runHook(hook, request, patientClient);
+    }
+
+    @Override
+    public void cancelJobs(HookRequest request) {
+      new JobExecutor(patientClient).cancel(request);
+    }
+
+    @Override
+    public StepOutcome releaseLeases(Instant failureTime, BooleanSupplier mayAct) {
+      var leases = new LeaseReleaseExecutor(patientClient, nodeName, mayAct);
+      return StepExecutors.retryIfRefused(() -> leases.execute(failureTime));
+    }
+
+    @Override
+    public StepOutcome releasePods(Instant proofTime, BooleanSupplier mayAct) {
+      var pods = new PodReleaseExecutor(patientClient, podRequests);
+      return StepExecutors.retryIfRefused(() -> pods.execute(nodeName, proofTime, mayAct));
+    }
+
+    @Override
+    public Optional<String> writeMarks(Node node, NodeMarks marks) {
+      try {
+        UrgentRequests.send(() -> new NodeMarkExecutor(patientClient).write(marks, node));
+        return Optional.empty();
+      } catch (KubernetesClientException e) {
+        return Optional.of(ApiServerErrors.of(e));
       }
     }
-  }
-
-  private static Optional<String> writeMarks(Node node, NodeMarks marks, KubernetesClient client) {
-    try {
-      UrgentRequests.send(() -> new NodeMarkExecutor(client).write(marks, node));
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      return Optional.of(ApiServerErrors.of(e));
-    }
-  }
-
-  /** Writes through the SDK, so that the next pass has the result. */
-  private static SerfFence setFinalizer(SetFinalizer change, Context<SerfFence> context) {
-    var fence = change.fence();
-    var finalizers = new ArrayList<>(fence.getFinalizers());
-    finalizers.remove(Fences.FINALIZER);
-    if (change.isPresent()) {
-      finalizers.add(Fences.FINALIZER);
-    }
-    var patch =
-        Json.write(
-            Map.of(
-                "metadata",
-                Map.of(
-                    "resourceVersion",
-                    fence.getMetadata().getResourceVersion(),
-                    "finalizers",
-                    finalizers,
-                    "labels",
-                    change.labels())));
-    var resource = context.getClient().resource(fence);
-    return context
-        .resourceOperations()
-        .resourcePatch(
-            fence,
-            _ ->
-                UrgentRequests.send(
-                    () -> resource.patch(PatchContext.of(PatchType.JSON_MERGE), patch)),
-            context.eventSourceRetriever().getControllerEventSource());
   }
 
   /** Records an Event for each new phase, and whenever the fence starts to need a user. */
@@ -236,9 +253,9 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
       var reason =
           needsUser
               ? "FenceNeedsUser"
-              : "Fence" + Json.nameOf(Objects.requireNonNull(after.phase()));
+              : "Fence" + Enums.nameOf(Objects.requireNonNull(after.phase()));
       boolean isWarning = needsUser || after.phase() == Phase.TURNING_OFF;
-      events.record(
+      events.recordWithoutLog(
           fence,
           reason,
           isWarning,
@@ -250,16 +267,16 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
   private synchronized void updateMetric(List<SerfFence> fences) {
     var rows = new ArrayList<MultiGauge.Row<?>>();
     for (var fence : fences) {
-      Fences.problemOf(fence)
-          .filter(_ -> runner.manages(fence.getSpec().clusterRef()))
-          .map(
-              problem ->
-                  Tags.of(
-                      "node",
-                      fence.getSpec().node().name(),
-                      "problem",
-                      problem.name().toLowerCase(Locale.ROOT)))
-          .ifPresent(tags -> rows.add(MultiGauge.Row.of(tags, 1)));
+      var problem = Fences.problemOf(fence);
+      if (problem.isPresent() && policies.manages(fence.getSpec().clusterRef())) {
+        var tags =
+            Tags.of(
+                "node",
+                fence.getSpec().node().name(),
+                "problem",
+                problem.get().name().toLowerCase(Locale.ROOT));
+        rows.add(MultiGauge.Row.of(tags, 1));
+      }
     }
     problems.register(rows);
   }
@@ -269,7 +286,7 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
       EventSourceContext<SerfFence> context) {
     var changes = new SimpleInboundEventSource<SerfFence>("verdicts");
     var fences = context.getPrimaryCache();
-    runner.onVerdictChange(
+    policies.onVerdictChange(
         healing ->
             fences
                 .list(fence -> fence.getSpec().healing().name().equals(healing.getName()))

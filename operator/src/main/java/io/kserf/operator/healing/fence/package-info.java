@@ -1,9 +1,4 @@
-/**
- * Turns machines off, releases what they held, and turns them on again. {@link
- * io.kserf.operator.healing.fence.FenceController} has the phases of a SerfFence, {@link
- * io.kserf.operator.healing.fence.FenceGate} the conditions for turning a machine off, and {@link
- * io.kserf.operator.healing.fence.FenceExecutor} the I/O.
- */
+/** The reconciler and the I/O of SerfFences. */
 @NullMarked
 package io.kserf.operator.healing.fence;
 

@@ -1,7 +1,10 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.operator.kubernetes.conditions.Durations;
+import io.kserf.healing.actions.steps.NodeMarks;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.actions.steps.StepRequest;
+import io.kserf.operator.common.util.Durations;
 import java.time.Duration;
 
 /** Cordons a node after the cluster was notified and had time to react. */

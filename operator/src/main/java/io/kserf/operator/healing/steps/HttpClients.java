@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.steps;
 
-import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.common.util.Digest;
 import io.kserf.rpc.tls.SslContexts;
 import java.net.http.HttpClient;
 import java.security.cert.CertificateException;

@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.actions.steps.StepRequest;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;

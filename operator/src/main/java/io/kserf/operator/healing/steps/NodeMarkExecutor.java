@@ -9,7 +9,10 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.healing.actions.steps.NodeMarks;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.actions.steps.StepRequest;
+import io.kserf.healing.permission.NodeExemption;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
@@ -37,12 +40,11 @@ public final class NodeMarkExecutor implements StepExecutor {
   @Override
   public StepOutcome execute(StepRequest request) {
     try {
-      return readNode(request, client)
-          .map(
-              node ->
-                  apply(
-                      NodeMarks.of(node).execute(request), node, request.leadership()::isExclusive))
-          .orElse(new StepOutcome.Postponed(GONE.detail()));
+      var node = readNode(request, client).orElse(null);
+      if (node == null) {
+        return new StepOutcome.Postponed(GONE.detail());
+      }
+      return apply(NodeMarks.of(node).execute(request), node, request.mayAct());
     } catch (KubernetesClientException e) {
       return e.getCode() == HttpURLConnection.HTTP_CONFLICT
           ? new StepOutcome.Running(refusal(e))
@@ -57,14 +59,12 @@ public final class NodeMarkExecutor implements StepExecutor {
   @Override
   public StepOutcome undo(StepRequest request) {
     try {
-      return readNode(request, client)
-          .map(
-              node ->
-                  apply(
-                      NodeMarks.of(node).undo(request, () -> reasonToKeepCordon(node)),
-                      node,
-                      () -> true))
-          .orElse(GONE);
+      var node = readNode(request, client).orElse(null);
+      if (node == null) {
+        return GONE;
+      }
+      var change = NodeMarks.of(node).undo(request, () -> reasonToKeepCordon(node));
+      return apply(change, node, () -> true);
     } catch (KubernetesClientException e) {
       return new StepOutcome.Postponed(refusal(e));
     }
@@ -103,7 +103,7 @@ public final class NodeMarkExecutor implements StepExecutor {
    */
   public void followChanges(SerfHealing healing, Node watched, Instant now) {
     var marks = NodeMarks.of(watched);
-    if (!marks.correctedFor(healing, Instant.MIN, now).equals(marks)
+    if (!marks.correctedFor(healing, null, now).equals(marks)
         && client.nodes().withName(watched.getMetadata().getName()).get() instanceof Node node
         && node.getMetadata().getUid().equals(watched.getMetadata().getUid())) {
       var corrected = NodeMarks.of(node).correctedFor(healing, lastChangeOfTaints(node, now), now);

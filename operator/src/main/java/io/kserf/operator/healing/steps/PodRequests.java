@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.kserf.operator.healing.pods.PodConsent;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.healing.actions.steps.PodReplacement;
+import io.kserf.healing.permission.PodConsent;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.tenants.NodePods;
@@ -28,7 +29,6 @@ public final class PodRequests {
   /** The fields of a pod that healing reads. */
   private static final Fields FIELDS =
       Fields.of(
-          "metadata.annotations.kubernetes.io/config.mirror",
           "metadata.ownerReferences.kind",
           "metadata.deletionGracePeriodSeconds",
           "spec.nodeName",

@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public final class PreflightCheck {
     var steps = policy.getSpec().allSteps();
     int ordinary = policy.getSpec().steps().size();
     for (int i = 0; i < steps.size(); i++) {
-      var request = HookRequest.ofPreflight(policy, steps.get(i), "node", "", Instant.EPOCH);
+      var request = HookRequest.ofPreflight(policy, steps.get(i), "node", "", Instant.now());
       for (var action : actionsOf(steps.get(i))) {
         try {
           check(action, request, client);
@@ -76,6 +77,9 @@ public final class PreflightCheck {
     } catch (KubernetesClientException e) {
       if (REFUSALS.contains(e.getCode())) {
         throw new StepException(ApiServerErrors.of(e));
+      }
+      if (ApiServerErrors.isTransient(e)) {
+        throw e; // The check has neither passed nor failed.
       }
     }
   }

@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;

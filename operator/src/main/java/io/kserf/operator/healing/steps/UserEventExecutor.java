@@ -7,7 +7,9 @@ import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.operator.kubernetes.conditions.Conditions;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.actions.steps.StepRequest;
+import io.kserf.operator.common.resources.Conditions;
 import java.util.Objects;
 
 /**

@@ -1,4 +1,4 @@
-/** Executes and undoes the steps of a SerfHealing. */
+/** The reconciler and the I/O of SerfHealings, with an executor for each kind of step. */
 @NullMarked
 package io.kserf.operator.healing.steps;
 

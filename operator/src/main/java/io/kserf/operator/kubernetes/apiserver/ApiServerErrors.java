@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.AggregatedOperatorException;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Problem;
 import io.vertx.core.VertxException;
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -1,4 +1,4 @@
-/** Leader election among the replicas of the operator. */
+/** Where the standby operator runs. */
 @NullMarked
 package io.kserf.operator.kubernetes.leadership;
 

@@ -1,6 +1,7 @@
 package io.kserf.operator.kubernetes.tenants;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.util.ArrayList;

@@ -1,12 +1,13 @@
 package io.kserf.operator.kubernetes.tenants;
 
-import static io.kserf.operator.kubernetes.ResourceNames.nameOf;
-import static io.kserf.operator.kubernetes.ResourceNames.versionOf;
+import static io.kserf.operator.common.resources.ResourceNames.nameOf;
+import static io.kserf.operator.common.resources.ResourceNames.versionOf;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.operator.common.leadership.Leadership;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.ListWatch;
 import io.kserf.operator.kubernetes.watches.StreamingClient;

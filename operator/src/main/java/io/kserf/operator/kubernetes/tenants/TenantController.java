@@ -1,6 +1,6 @@
 package io.kserf.operator.kubernetes.tenants;
 
-import static io.kserf.operator.kubernetes.ResourceNames.nameOf;
+import static io.kserf.operator.common.resources.ResourceNames.nameOf;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -10,10 +10,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.operator.common.leadership.Leadership;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.OperatorSettings;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.conditions.Problem;
-import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.ListWatch;
 import io.kserf.operator.kubernetes.watches.StreamingClient;

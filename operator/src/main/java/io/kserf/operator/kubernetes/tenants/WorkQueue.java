@@ -1,6 +1,7 @@
 package io.kserf.operator.kubernetes.tenants;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.operator.common.resources.TenantLimits;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

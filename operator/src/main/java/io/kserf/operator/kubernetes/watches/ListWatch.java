@@ -2,7 +2,7 @@ package io.kserf.operator.kubernetes.watches;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Objects;

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.health.Status;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
-import io.kserf.operator.kubernetes.DiffableMap;
+import io.kserf.operator.common.util.DiffableMap;
 import io.kserf.operator.kubernetes.TriggeringEventSource;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -9,15 +9,13 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.service.SerfService;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.conditions.Problem;
-import io.kserf.operator.kubernetes.conditions.ProblemException;
+import io.kserf.operator.common.resources.Problem;
+import io.kserf.operator.common.resources.ProblemException;
+import io.kserf.operator.common.resources.ResourceNames;
 import java.util.Optional;
 
 /** Finds the SerfCluster that another resource refers to. */
 public final class SerfClusterLookup {
-  /** The condition reason if the SerfCluster does not exist. */
-  public static final String NOT_FOUND = "ClusterNotFound";
 
   /** The condition reason if the SerfCluster does not allow the namespace of the resource. */
   public static final String NOT_ALLOWED = "NamespaceNotAllowed";
@@ -83,7 +81,7 @@ public final class SerfClusterLookup {
   /** The problem of a resource whose SerfCluster does not exist. */
   public static Problem notFound(String namespace, String name) {
     return Problem.temporary(
-        NOT_FOUND,
+        Problem.CLUSTER_NOT_FOUND,
         "there is no SerfCluster %s in namespace %s: if it is in another namespace, set spec.clusterRef.namespace"
             .formatted(name, namespace));
   }

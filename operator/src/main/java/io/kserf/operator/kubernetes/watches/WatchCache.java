@@ -1,8 +1,8 @@
 package io.kserf.operator.kubernetes.watches;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.kserf.operator.kubernetes.DiffableMap;
-import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.DiffableMap;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -7,6 +7,7 @@ import static io.kserf.operator.agents.membership.Views.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.common.agents.AgentView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

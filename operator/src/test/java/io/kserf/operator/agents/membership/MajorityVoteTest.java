@@ -8,6 +8,7 @@ import static io.kserf.api.v1alpha1.members.ObservedMemberStatus.LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.common.agents.MemberObservation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,6 +5,7 @@ import static io.kserf.operator.agents.membership.Views.failed;
 import static io.kserf.operator.agents.membership.Views.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.operator.common.agents.AgentView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,8 @@
 package io.kserf.operator.agents.membership;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.MemberObservation;
 import java.util.Arrays;
 import java.util.Map;
 

@@ -3,13 +3,13 @@ package io.kserf.operator.cluster.plan;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.operator.agents.AgentReports;
-import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.agents.membership.AgentView;
-import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.agents.membership.Views;
 import io.kserf.operator.cluster.members.MemberList;
+import io.kserf.operator.common.agents.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentReport;
+import io.kserf.operator.common.agents.AgentReports;
+import io.kserf.operator.common.agents.AgentView;
+import io.kserf.operator.common.agents.MemberObservation;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

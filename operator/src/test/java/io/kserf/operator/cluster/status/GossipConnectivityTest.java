@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.plan.Observed;
-import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.common.resources.Problem;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

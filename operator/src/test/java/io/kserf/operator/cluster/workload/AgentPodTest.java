@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.common.agents.AgentEndpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -12,7 +12,7 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.SampleMembers;
-import io.kserf.operator.kubernetes.watches.ClusterNode;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -13,8 +13,9 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.binaries.Patience;
-import io.kserf.operator.healing.Healings;
-import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.healing.Healings;
+import io.kserf.healing.actions.fence.PreflightSummary;
+import io.kserf.operator.kubernetes.RecordingListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -48,7 +49,7 @@ class FencePreflightTest {
       config.setRequestTimeout((int) Patience.DEADLINE.toMillis());
       try (var client = new KubernetesClientBuilder().withConfig(config).build();
           var preflight = preflight(client)) {
-        Callable<FencePreflight.Summary> check = () -> preflight.check(policy, nodes).orElseThrow();
+        Callable<PreflightSummary> check = () -> preflight.check(policy, nodes).orElseThrow();
         var passed = await().until(check, it -> it.pending() == 0);
         assertThat(passed.verifiedSecrets()).hasSize(1);
         policy.setStatus(
@@ -73,9 +74,9 @@ class FencePreflightTest {
     return new FencePreflight(
         new FenceExecutor("kserf", new RedfishExecutor(Patience.DEADLINE, Patience.DEADLINE)),
         client,
-        Leadership.SOLE,
+        Healings.permissionsAt(Instant.EPOCH),
         ((InstantSource) now::get).withZone(ZoneOffset.UTC),
-        () -> {});
+        new RecordingListener());
   }
 
   private static HttpServer serveSecret(Map<String, String> texts) throws IOException {

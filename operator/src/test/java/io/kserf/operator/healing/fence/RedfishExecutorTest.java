@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.binaries.Patience;
+import io.kserf.healing.actions.fence.PowerResult;
 import io.kserf.operator.cluster.certificates.OperatorTestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -11,8 +11,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
-import io.kserf.operator.healing.Healings;
-import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.healing.Healings;
+import io.kserf.healing.actions.steps.HookRequest;
+import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.healing.actions.steps.StepRequest;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,15 +53,7 @@ class JobFactoryTest {
             .build());
     var observedAt = now;
     return new StepRequest(
-            healing,
-            0,
-            false,
-            Optional.empty(),
-            Set.of(),
-            begun,
-            () -> observedAt,
-            Leadership.SOLE,
-            () -> now)
+            healing, 0, false, Optional.empty(), Set.of(), begun, () -> true, () -> now)
         .toHook();
   }
 

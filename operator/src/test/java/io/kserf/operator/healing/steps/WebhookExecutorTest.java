@@ -3,6 +3,7 @@ package io.kserf.operator.healing.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.Patience;
+import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.operator.cluster.certificates.OperatorTestAuthority;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
-import io.kserf.operator.healing.Healings;
+import io.kserf.healing.Healings;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

@@ -13,6 +13,7 @@ import io.kserf.api.v1alpha1.common.LabelExpression;
 import io.kserf.api.v1alpha1.common.LabelExpression.Operator;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.common.Toleration;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.healing.steps.PodRequests;
-import io.kserf.operator.healing.steps.StepOutcome;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,98 @@
+package io.kserf.healing.actions.steps;
+
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.permission.Verdict;
+import io.kserf.healing.permission.Verdict.Diagnosed;
+import io.kserf.operator.common.resources.Conditions;
+import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.Enums;
+import java.util.Objects;
+import java.util.Set;
+import org.slf4j.Logger;
+
+/**
+ * Logs the result of each step of a healing, and each new reason to wait. The limits of a policy
+ * bound the number of its healings, and so the number of these lines.
+ *
+ * @param healing with the status that has just been written
+ */
+record HealingLog(Logger log, SerfHealing healing, Verdict verdict) {
+  /** The reasons of the condition Ready that only repeat the state of a step. */
+  private static final Set<String> IN_PROGRESS = Set.of("Running", "Undoing");
+
+  void logChangesSince(SerfHealingStatus before) {
+    var after = healing.getStatus();
+    for (int i = 0; i < after.steps().size(); i++) {
+      var step = healing.getSpec().steps().get(i);
+      logStep(
+          step,
+          before.steps().isEmpty() ? StepSequence.pending(step) : before.steps().get(i),
+          after.steps().get(i));
+    }
+    var ready = after.condition(Conditions.READY).orElse(null);
+    if (ready == null
+        || IN_PROGRESS.contains(ready.reason())
+        || waitOf(after).equals(waitOf(before))) {
+      return;
+    }
+    if (after.currentStep() == null || ready.reason().equals("Recovering")) {
+      log.info("{}: {}: {}", subject(), ready.reason(), ready.message());
+    } else {
+      log.info(
+          "{}: step {} is held ({}): {}",
+          subject(),
+          after.currentStep(),
+          ready.reason(),
+          ready.message());
+    }
+  }
+
+  /**
+   * Identifies what a healing waits for. The numbers in the message of a storm change all the time.
+   */
+  private static String waitOf(SerfHealingStatus status) {
+    var ready = status.condition(Conditions.READY).orElse(null);
+    if (ready == null) {
+      return "";
+    }
+    return ready.reason().equals("Waiting") ? ready.message() : ready.reason();
+  }
+
+  private void logStep(HealingStep step, StepStatus before, StepStatus after) {
+    var detail = Objects.toString(after.message(), "");
+    // A SerfFence logs its own progress.
+    boolean hasNews = !detail.isEmpty() && !detail.equals(before.message()) && step.fence() == null;
+    boolean hasEnded =
+        after.phase() != before.phase()
+            && after.phase() != StepPhase.PENDING
+            && !StepSequence.isUnderWay(after);
+    if (!hasNews && !hasEnded) {
+      return;
+    }
+    var line = "%s: step %s is %s".formatted(subject(), after.name(), Enums.nameOf(after.phase()));
+    if (!detail.isEmpty()) {
+      line += " (" + detail + ")";
+    }
+    if (verdict instanceof Diagnosed diagnosed) {
+      line +=
+          "; the node is %s: %s"
+              .formatted(
+                  Enums.nameOf(diagnosed.node().diagnosis()),
+                  diagnosed.node().finding().evidence());
+    }
+    if (after.phase() == StepPhase.FAILED) {
+      log.warn("{}", line);
+    } else {
+      log.info("{}", line);
+    }
+  }
+
+  private String subject() {
+    return "SerfHealing %s: node %s"
+        .formatted(ResourceNames.nameOf(healing), healing.getSpec().node().name());
+  }
+}

@@ -1,0 +1,128 @@
+package io.kserf.healing.actions.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.healing.permission.NodeExemption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class PolicyLogTest {
+  private static final String SPEC =
+      "{steps: [{cordon: {}}, {after: 20s, evict: {}}], recovery: {stableFor: 5s}}";
+
+  private PolicyWorld world = new PolicyWorld(SPEC);
+
+  private String log() {
+    return String.join("\n", world.log.lines());
+  }
+
+  @Test
+  void aHealthyClusterLogsNothingEvenIfAnAgentOrTheOperatorRestarts() {
+    world.runFor(60);
+    world.setMember("n1", ObservedMemberStatus.LEFT, false);
+    world.silentAgents.add("n1");
+    world.runFor(5);
+    world.restore("n1");
+    world.restartOperator();
+    world.runFor(60);
+
+    assertThat(world.log.lines()).isEmpty();
+  }
+
+  @Test
+  void anIncidentWithAStormIsToldInOrder() {
+    world.lose("n1");
+    world.runFor(5);
+    world.lose("n2");
+    world.runFor(30);
+    world.restore("n2");
+    world.runFor(60);
+    world.restore("n1");
+    world.runFor(10);
+
+    assertThat(log())
+        .containsSubsequence(
+            "node n1 is Unreachable: 4 of 4 agents",
+            "node n1: pods marked not ready",
+            "node n1 is NodeDown: 4 of 4 agents report its member as failed; none of 3 agents can reach its port",
+            "node n1: step cordon is Done; the node is NodeDown",
+            "all healings are held (Storm): 2 of 5 nodes are unhealthy, and the limit is 1",
+            "node n1: step evict is held (Storm)",
+            "node n2: its healing is held (Storm)",
+            "node n2 is Healthy",
+            "healings are allowed again",
+            "node n1: step evict is held (Waiting)",
+            "node n1: step evict is Done",
+            "node n1 is Healthy",
+            "node n1: step cordon is Reverted",
+            "node n1: Recovered")
+        .containsOnlyOnce("node n2: its healing is held");
+  }
+
+  @Test
+  void aStateThatLastsIsNotRepeated() {
+    world.lose("n1", "n2");
+    world.runFor(30);
+    var before = world.log.lines();
+    world.runFor(300);
+
+    assertThat(world.log.lines()).isEqualTo(before);
+  }
+
+  @Test
+  void aPauseExplainsWhyNothingHappens() {
+    world.edit(
+        "n1", it -> it.getMetadata().getAnnotations().put(NodeExemption.PAUSED_ANNOTATION, "true"));
+    world.lose("n1");
+    world.runFor(10);
+
+    assertThat(log())
+        .contains(
+            "node n1: its pods are not marked: paused by the annotation",
+            "node n1: its healing is held (Paused)");
+  }
+
+  @Test
+  void anOperatorWithoutAMajoritySaysSoOnce() {
+    world.lose("n1", "n2", "n3");
+    world.runFor(30);
+
+    assertThat(log())
+        .containsOnlyOnce("no node is diagnosed, because the operator reaches 2 of 5 agents")
+        .doesNotContain("node n5");
+  }
+
+  @Test
+  void aLeaseThatCannotBeReadIsReportedInTheLogAndInTheStatus() {
+    world.answersLeaseReads = false;
+    world.lose("n1");
+    world.runFor(15);
+    var status =
+        new PolicyStatusFactory(world.policy, world.now)
+            .of(world.result(), Optional.empty(), List.of(), List.of(), List.of());
+
+    assertThat(log()).contains("node n1: its healing is held (OutdatedEvidence)");
+    assertThat(status.condition("HealingAllowed").orElseThrow())
+        .returns(Condition.Status.FALSE, Condition::status)
+        .matches(it -> it.message().contains("Leases"));
+  }
+
+  @Tag("scale")
+  @Test
+  void aStormAmongFiveThousandNodesLogsABoundedAmount() {
+    world = new PolicyWorld(SPEC, 5_000);
+    world.lose(IntStream.rangeClosed(3_001, 5_000).mapToObj(i -> "n" + i).toArray(String[]::new));
+    world.runFor(80);
+
+    assertThat(world.log.lines()).hasSizeLessThan(300);
+    assertThat(log())
+        .containsOnlyOnce("all healings are held (Storm): 2000 of 5000")
+        .contains(
+            "further lines about held actions were left out in the last minute (Storm: 1940)");
+  }
+}

@@ -1,5 +1,0 @@
-/** A client for the power functions of DMTF Redfish, the API of server BMCs. */
-@NullMarked
-package io.kserf.operator.healing.redfish;
-
-import org.jspecify.annotations.NullMarked;
