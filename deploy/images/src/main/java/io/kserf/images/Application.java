@@ -27,14 +27,14 @@ final class Application {
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   /**
-   * Build metadata, unused cipher tables, an unused compression library, and signatures. The JVM
+   * Build metadata, unused cipher tables, unused compression libraries, and signatures. The JVM
    * would verify the signatures at every start, and would leave signed classes out of the AOT
-   * cache.
+   * cache. The Kubernetes client needs Commons Compress only to copy files to and from pods.
    */
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "^META-INF/(jandex\\.idx|maven/.*/pom\\.xml|[^/]+\\.(SF|RSA|DSA|EC))$"
-              + "|/pqc/legacy/picnic/lowmc|/libbrotli\\.so$");
+              + "|/pqc/legacy/picnic/lowmc|/libbrotli\\.so$|^org/apache/commons/compress/");
 
   private static final Attributes.Name DIGEST = new Attributes.Name("SHA-256-Digest");
 
@@ -57,11 +57,11 @@ final class Application {
   }
 
   private static void copyUncompressed(Path jar, Path copy) throws IOException {
-    try (var from = new ZipFile(jar.toFile());
+    try (var from = new JarFile(jar.toFile(), false, ZipFile.OPEN_READ, Runtime.version());
         var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
       to.setMethod(ZipOutputStream.STORED);
       for (ZipEntry entry : Collections.list(from.entries())) {
-        if (EXCLUDED.matcher(entry.getName()).find()) {
+        if (EXCLUDED.matcher(entry.getName()).find() || isShadowed(from, entry)) {
           continue;
         }
         byte[] content = content(from, entry);
@@ -76,6 +76,15 @@ final class Application {
         to.closeEntry();
       }
     }
+  }
+
+  /**
+   * Whether a multi-release jar has another version of this class that the JVM loads instead. The
+   * image's Java runtime is built from the JDK that runs this code.
+   */
+  private static boolean isShadowed(JarFile jar, ZipEntry entry) {
+    String name = entry.getName();
+    return name.endsWith(".class") && !jar.getJarEntry(name).getRealName().equals(name);
   }
 
   /**
