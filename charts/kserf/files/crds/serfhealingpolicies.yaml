@@ -188,9 +188,10 @@ spec:
                     type: "string"
                   steps:
                     default: []
-                    description: "The steps for a degraded node, with the same fields\
-                      \ as spec.steps. Their delays count from the diagnosis. One\
-                      \ degraded node is healed at a time, and at most three per hour."
+                    description: "The steps for a degraded node, like spec.steps without\
+                      \ fence and deleteMachine. Their delays count from the diagnosis.\
+                      \ One degraded node is healed at a time, and at most three per\
+                      \ hour."
                     items:
                       properties:
                         after:
@@ -210,10 +211,6 @@ spec:
                             \ does. Before that, the cluster gets the user event drain,\
                             \ see spec.announce. Some operators move a healthy database\
                             \ away from a cordoned node, so prefer a taint."
-                          type: "object"
-                        deleteMachine:
-                          description: "Deletes the node's Machine of Cluster API,\
-                            \ if a MachineSet will replace it."
                           type: "object"
                         event:
                           description: "Sends a user event to the cluster, with a\
@@ -253,346 +250,6 @@ spec:
                                 \ as with kubectl drain --delete-emptydir-data. Default:\
                                 \ false."
                               type: "boolean"
-                          type: "object"
-                        fence:
-                          description: "Turns the machine off, releases its Leases,\
-                            \ pods and volumes, and turns it on again. A SerfFence\
-                            \ records the progress. A machine that is off already\
-                            \ is released without the delay of after, and is not turned\
-                            \ on."
-                          properties:
-                            allowControlPlane:
-                              description: "Whether a control plane node may be turned\
-                                \ off. The API servers of most control plane nodes\
-                                \ must then be ready without it. Default: false."
-                              type: "boolean"
-                            beforeRelease:
-                              description: "A Job or webhook that runs while the machine\
-                                \ is off, before its pods are released. If it fails\
-                                \ or times out, the pods are released anyway."
-                              properties:
-                                job:
-                                  description: "Runs a Job, and waits until it has\
-                                    \ succeeded."
-                                  properties:
-                                    template:
-                                      description: "The Job's pod template, as in\
-                                        \ spec.template of a Job. Its containers get\
-                                        \ the environment variables KSERF_NODE, KSERF_MEMBER\
-                                        \ and KSERF_ADDRESS, and run on another node.\
-                                        \ The Jobs of a fence do not get KSERF_ADDRESS,\
-                                        \ because a kubelet can forge it."
-                                      properties:
-                                        spec:
-                                          description: "The pod's spec."
-                                          properties:
-                                            containers:
-                                              description: "The pod's containers."
-                                              items:
-                                                properties:
-                                                  image:
-                                                    description: "The container's\
-                                                      \ image."
-                                                    maxLength: 1024
-                                                    type: "string"
-                                                  name:
-                                                    description: "The container's\
-                                                      \ name."
-                                                    maxLength: 63
-                                                    type: "string"
-                                                required:
-                                                - "image"
-                                                - "name"
-                                                type: "object"
-                                                x-kubernetes-preserve-unknown-fields: true
-                                              maxItems: 16
-                                              minItems: 1
-                                              type: "array"
-                                              x-kubernetes-list-type: "atomic"
-                                            restartPolicy:
-                                              description: "Never or OnFailure."
-                                              maxLength: 16
-                                              type: "string"
-                                          required:
-                                          - "containers"
-                                          type: "object"
-                                          x-kubernetes-preserve-unknown-fields: true
-                                          x-kubernetes-validations:
-                                          - message: "a Job's pod needs restartPolicy:\
-                                              \ set it to Never, or to OnFailure to\
-                                              \ restart failed containers"
-                                            rule: "has(self.restartPolicy) && self.restartPolicy\
-                                              \ in ['Never', 'OnFailure']"
-                                      required:
-                                      - "spec"
-                                      type: "object"
-                                      x-kubernetes-preserve-unknown-fields: true
-                                  required:
-                                  - "template"
-                                  type: "object"
-                                webhook:
-                                  description: "Sends the signed event io.kserf.node.off\
-                                    \ until the answer is a success."
-                                  properties:
-                                    secretRef:
-                                      description: "A Secret whose key hmac, of at\
-                                        \ least 32 bytes, signs every request. If\
-                                        \ the server's certificate comes from your\
-                                        \ own CA, add that as ca.crt: it replaces\
-                                        \ the public CAs."
-                                      properties:
-                                        name:
-                                          description: "The name of the Secret. A\
-                                            \ SerfHandler reads it from its own namespace,\
-                                            \ and other kinds from the namespace of\
-                                            \ the SerfCluster."
-                                          maxLength: 253
-                                          minLength: 1
-                                          type: "string"
-                                      required:
-                                      - "name"
-                                      type: "object"
-                                    url:
-                                      description: "The URL to which the operator\
-                                        \ POSTs a CloudEvent. A 2xx answer means done,\
-                                        \ except 202, which means still in progress.\
-                                        \ After 202 or a non-2xx answer the operator\
-                                        \ sends the request again, with the same webhook-id."
-                                      maxLength: 1024
-                                      type: "string"
-                                      x-kubernetes-validations:
-                                      - message: "webhook.url takes https://HOST/PATH:\
-                                          \ without TLS anybody on the path could\
-                                          \ change the request. http is allowed only\
-                                          \ for the operator's own host, such as http://127.0.0.1:8080"
-                                        rule: "isURL(self) && size(url(self).getHostname())\
-                                          \ > 0 && (url(self).getScheme() == 'https'\
-                                          \ || (url(self).getScheme() == 'http' &&\
-                                          \ url(self).getHostname() in ['127.0.0.1',\
-                                          \ 'localhost', '::1']))"
-                                  required:
-                                  - "secretRef"
-                                  - "url"
-                                  type: "object"
-                              type: "object"
-                              x-kubernetes-validations:
-                              - message: "beforeRelease is either a job or a webhook"
-                                rule: "has(self.job) != has(self.webhook)"
-                            methods:
-                              description: "The methods, which are tried in turn until\
-                                \ one proves that the machine is off. Without methods,\
-                                \ the SerfFence waits until a user confirms that the\
-                                \ machine is off."
-                              items:
-                                properties:
-                                  fenceAgent:
-                                    description: "A Job runs one of the ClusterLabs\
-                                      \ fence agents, for IPMI, power distribution\
-                                      \ units, hypervisors or clouds."
-                                    properties:
-                                      image:
-                                        description: "The image with the fence agents.\
-                                          \ Default: kserf-fence-agents, from the\
-                                          \ registry and with the tag of the operator's\
-                                          \ default agent image."
-                                        maxLength: 1024
-                                        minLength: 1
-                                        type: "string"
-                                      name:
-                                        description: "The name of the fence agent,\
-                                          \ such as fence_ipmilan."
-                                        maxLength: 64
-                                        pattern: "^fence_[a-z0-9_]+$"
-                                        type: "string"
-                                      nodeSelector:
-                                        additionalProperties:
-                                          type: "string"
-                                        description: "The labels of the nodes on which\
-                                          \ the Jobs run, such as the control plane\
-                                          \ nodes. Choose nodes that you trust: their\
-                                          \ kubelets read the Secrets of all nodes,\
-                                          \ and report whether a machine is off."
-                                        maxProperties: 8
-                                        minProperties: 1
-                                        type: "object"
-                                      secretRef:
-                                        description: "The node's Secret. Each key\
-                                          \ is a parameter of the fence agent, such\
-                                          \ as ip, username and password."
-                                        properties:
-                                          name:
-                                            description: "The name of the Secret,\
-                                              \ in which $(KSERF_NODE) stands for\
-                                              \ the node's name, such as bmc-$(KSERF_NODE)."
-                                            maxLength: 253
-                                            type: "string"
-                                            x-kubernetes-validations:
-                                            - message: "the Secret's name must contain\
-                                                \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
-                                                \ otherwise every node would be fenced\
-                                                \ by turning off the same machine"
-                                              rule: "self.contains('$(KSERF_NODE)')"
-                                        required:
-                                        - "name"
-                                        type: "object"
-                                    required:
-                                    - "name"
-                                    - "nodeSelector"
-                                    - "secretRef"
-                                    type: "object"
-                                  job:
-                                    description: "A Job of your own, which must succeed\
-                                      \ only if the machine is off, and must not start\
-                                      \ to act after the Unix time in KSERF_NOT_AFTER."
-                                    properties:
-                                      template:
-                                        description: "The Job's pod template, as in\
-                                          \ spec.template of a Job. Its containers\
-                                          \ get the environment variables KSERF_NODE,\
-                                          \ KSERF_MEMBER and KSERF_ADDRESS, and run\
-                                          \ on another node. The Jobs of a fence do\
-                                          \ not get KSERF_ADDRESS, because a kubelet\
-                                          \ can forge it."
-                                        properties:
-                                          spec:
-                                            description: "The pod's spec."
-                                            properties:
-                                              containers:
-                                                description: "The pod's containers."
-                                                items:
-                                                  properties:
-                                                    image:
-                                                      description: "The container's\
-                                                        \ image."
-                                                      maxLength: 1024
-                                                      type: "string"
-                                                    name:
-                                                      description: "The container's\
-                                                        \ name."
-                                                      maxLength: 63
-                                                      type: "string"
-                                                  required:
-                                                  - "image"
-                                                  - "name"
-                                                  type: "object"
-                                                  x-kubernetes-preserve-unknown-fields: true
-                                                maxItems: 16
-                                                minItems: 1
-                                                type: "array"
-                                                x-kubernetes-list-type: "atomic"
-                                              restartPolicy:
-                                                description: "Never or OnFailure."
-                                                maxLength: 16
-                                                type: "string"
-                                            required:
-                                            - "containers"
-                                            type: "object"
-                                            x-kubernetes-preserve-unknown-fields: true
-                                            x-kubernetes-validations:
-                                            - message: "a Job's pod needs restartPolicy:\
-                                                \ set it to Never, or to OnFailure\
-                                                \ to restart failed containers"
-                                              rule: "has(self.restartPolicy) && self.restartPolicy\
-                                                \ in ['Never', 'OnFailure']"
-                                        required:
-                                        - "spec"
-                                        type: "object"
-                                        x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - "template"
-                                    type: "object"
-                                  redfish:
-                                    description: "The operator itself turns the machine\
-                                      \ off through its BMC, and waits until the BMC\
-                                      \ reports PowerState Off."
-                                    properties:
-                                      secretRef:
-                                        description: "The node's Secret, with the\
-                                          \ keys url, username and password. Optional\
-                                          \ keys: tls.crt pins the BMC's certificate,\
-                                          \ ca.crt replaces the public CAs, system\
-                                          \ names the Redfish system instead of finding\
-                                          \ it by its UUID, and uuid replaces the\
-                                          \ Node's systemUUID."
-                                        properties:
-                                          name:
-                                            description: "The name of the Secret,\
-                                              \ in which $(KSERF_NODE) stands for\
-                                              \ the node's name, such as bmc-$(KSERF_NODE)."
-                                            maxLength: 253
-                                            type: "string"
-                                            x-kubernetes-validations:
-                                            - message: "the Secret's name must contain\
-                                                \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
-                                                \ otherwise every node would be fenced\
-                                                \ by turning off the same machine"
-                                              rule: "self.contains('$(KSERF_NODE)')"
-                                        required:
-                                        - "name"
-                                        type: "object"
-                                    required:
-                                    - "secretRef"
-                                    type: "object"
-                                  webhook:
-                                    description: "A webhook of your own, which gets\
-                                      \ the event io.kserf.node.fence. It must respond\
-                                      \ with a success only if the machine is off,\
-                                      \ and must not start to act after the Unix time\
-                                      \ in data.notAfter."
-                                    properties:
-                                      secretRef:
-                                        description: "A Secret whose key hmac, of\
-                                          \ at least 32 bytes, signs every request.\
-                                          \ If the server's certificate comes from\
-                                          \ your own CA, add that as ca.crt: it replaces\
-                                          \ the public CAs."
-                                        properties:
-                                          name:
-                                            description: "The name of the Secret.\
-                                              \ A SerfHandler reads it from its own\
-                                              \ namespace, and other kinds from the\
-                                              \ namespace of the SerfCluster."
-                                            maxLength: 253
-                                            minLength: 1
-                                            type: "string"
-                                        required:
-                                        - "name"
-                                        type: "object"
-                                      url:
-                                        description: "The URL to which the operator\
-                                          \ POSTs a CloudEvent. A 2xx answer means\
-                                          \ done, except 202, which means still in\
-                                          \ progress. After 202 or a non-2xx answer\
-                                          \ the operator sends the request again,\
-                                          \ with the same webhook-id."
-                                        maxLength: 1024
-                                        type: "string"
-                                        x-kubernetes-validations:
-                                        - message: "webhook.url takes https://HOST/PATH:\
-                                            \ without TLS anybody on the path could\
-                                            \ change the request. http is allowed\
-                                            \ only for the operator's own host, such\
-                                            \ as http://127.0.0.1:8080"
-                                          rule: "isURL(self) && size(url(self).getHostname())\
-                                            \ > 0 && (url(self).getScheme() == 'https'\
-                                            \ || (url(self).getScheme() == 'http'\
-                                            \ && url(self).getHostname() in ['127.0.0.1',\
-                                            \ 'localhost', '::1']))"
-                                    required:
-                                    - "secretRef"
-                                    - "url"
-                                    type: "object"
-                                type: "object"
-                                x-kubernetes-validations:
-                                - message: "a method of a fence is exactly one of\
-                                    \ redfish, fenceAgent, job and webhook: use a\
-                                    \ separate entry for each"
-                                  rule: "[has(self.redfish), has(self.fenceAgent),\
-                                    \ has(self.job), has(self.webhook)].filter(given,\
-                                    \ given).size() == 1"
-                              maxItems: 4
-                              type: "array"
-                              x-kubernetes-list-type: "atomic"
                           type: "object"
                         job:
                           description: "Runs a Job and waits until it has succeeded.\
@@ -766,27 +423,25 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - message: "a step does exactly one thing, such as cordon or\
-                          \ taint: use a separate step for each action"
+                          \ taint; a degraded node still runs its pods, so grayFailures.steps\
+                          \ cannot have fence or deleteMachine"
                         rule: "[has(self.taint), has(self.cordon), has(self.event),\
                           \ has(self.replacePods), has(self.evict), has(self.job),\
-                          \ has(self.webhook), has(self.fence),  has(self.deleteMachine)].filter(given,\
-                          \ given).size() == 1"
+                          \ has(self.webhook)].filter(given, given).size() == 1"
                     maxItems: 8
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "a step that cannot be undone (a NoExecute taint, evict,\
-                    \ fence, deleteMachine) needs after, unless an earlier step has\
-                    \ it: set it to longer than your nodes can pause or disconnect,\
-                    \ such as after: 30s"
-                  rule: "!self.steps.exists(step, has(step.evict) || has(step.fence)\
-                    \ || has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect)\
-                    \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
-                    \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
-                    \ <= self.steps.map(step, has(step.evict) || has(step.fence) ||\
-                    \ has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect)\
-                    \ && step.taint.effect == 'NoExecute')).indexOf(true))"
+                - message: "a step that cannot be undone (a NoExecute taint, evict)\
+                    \ needs after, unless an earlier step has it: set it to longer\
+                    \ than your nodes can pause or disconnect, such as after: 30s"
+                  rule: "!self.steps.exists(step, has(step.evict) || (has(step.taint)\
+                    \ && has(step.taint.effect) && step.taint.effect == 'NoExecute'))\
+                    \ || (self.steps.exists(step, has(step.after)) && self.steps.map(step,\
+                    \ has(step.after)).indexOf(true) <= self.steps.map(step, has(step.evict)\
+                    \ || (has(step.taint) && has(step.taint.effect) && step.taint.effect\
+                    \ == 'NoExecute')).indexOf(true))"
                 - message: "a step evict or replacePods needs a step cordon before\
                     \ it, or a taint NoSchedule or NoExecute: otherwise the pods may\
                     \ be scheduled to the node again"
@@ -796,9 +451,6 @@ spec:
                     \ && self.steps.map(step, has(step.cordon) || (has(step.taint)\
                     \ && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule'))).indexOf(true)\
                     \ < self.steps.map(step, has(step.evict) || has(step.replacePods)).indexOf(true))"
-                - message: "a degraded node still runs its pods, so grayFailures.steps\
-                    \ cannot have fence or deleteMachine"
-                  rule: "!self.steps.exists(step, has(step.fence) || has(step.deleteMachine))"
               limits:
                 default:
                   maxUnhealthy: "20%"
@@ -870,10 +522,10 @@ spec:
                 type: "object"
               mode:
                 default: "Observe"
-                description: "Observe: the operator only records what it would do,\
-                  \ and needs no permissions to change nodes or pods. It still undoes\
-                  \ steps that ran in mode Enforce. Enforce: the operator runs the\
-                  \ steps. Default: Observe."
+                description: "Observe: the operator only records what it would do.\
+                  \ It still runs the pods for grayFailures and traffic.resetConnections,\
+                  \ sets SerfDegraded, and undoes steps that ran in mode Enforce.\
+                  \ Enforce: the operator runs the steps. Default: Observe."
                 enum:
                 - "Enforce"
                 - "Observe"
@@ -1527,7 +1179,7 @@ spec:
                       \ use a separate step for each action"
                     rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.replacePods),\
                       \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
-                      \  has(self.deleteMachine)].filter(given, given).size() == 1"
+                      \ has(self.deleteMachine)].filter(given, given).size() == 1"
                 maxItems: 8
                 type: "array"
                 x-kubernetes-list-type: "atomic"

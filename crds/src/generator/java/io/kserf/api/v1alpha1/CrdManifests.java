@@ -159,6 +159,9 @@ final class CrdManifests {
         // The fields are copies of a policy's, which were validated there.
         properties.get("spec").getProperties().values().forEach(CrdManifests::withoutRules);
       }
+      if (kind == SerfHealingPolicy.class) {
+        withoutMachineActions(properties.get("spec").getProperties().get("grayFailures"));
+      }
       describe(properties.get("spec"), "The desired state.");
       describe(properties.get("status"), "The current state, written by the operator.");
       if (kind == SerfCluster.class) {
@@ -196,6 +199,28 @@ final class CrdManifests {
     if (schema.getProperties() != null) {
       schema.getProperties().values().forEach(CrdManifests::withoutRules);
     }
+  }
+
+  /**
+   * Removes fence and deleteMachine from the steps for a degraded node, and from their rules,
+   * because the API server rejects a CRD whose rules mention an unknown field.
+   */
+  private static void withoutMachineActions(JSONSchemaProps grayFailures) {
+    var step = grayFailures.getProperties().get("steps").getItems().getSchema();
+    var exactlyOneAction = step.getXKubernetesValidations().getFirst();
+    for (var action : List.of("fence", "deleteMachine")) {
+      step.getProperties().remove(action);
+      exactlyOneAction.setRule(
+          exactlyOneAction.getRule().replace(", has(self." + action + ")", ""));
+      for (var rule : grayFailures.getXKubernetesValidations()) {
+        rule.setRule(rule.getRule().replace(" || has(step." + action + ")", ""));
+        rule.setMessage(rule.getMessage().replace(", " + action, ""));
+      }
+    }
+    // Without strict field validation, the API server prunes a fence and finds a step with no
+    // action.
+    exactlyOneAction.setMessage(
+        "a step does exactly one thing, such as cordon or taint; a degraded node still runs its pods, so grayFailures.steps cannot have fence or deleteMachine");
   }
 
   private static void describe(JSONSchemaProps schema, String description) {

@@ -10,16 +10,15 @@ import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import java.util.List;
 import java.util.Objects;
 
-/** The detection and healing of nodes that work only in part. */
+/**
+ * The detection and healing of nodes that work only in part. The CRD generator removes {@code
+ * fence} and {@code deleteMachine} from the schema of the steps and from their rules.
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(value = StepRules.HAS_DELAY, message = StepRules.HAS_DELAY_MESSAGE)
 @ValidationRule(
     value = StepRules.KEEPS_PODS_AWAY_FIRST,
     message = StepRules.KEEPS_PODS_AWAY_FIRST_MESSAGE)
-@ValidationRule(
-    value = "!self.steps.exists(step, has(step.fence) || has(step.deleteMachine))",
-    message =
-        "a degraded node still runs its pods, so grayFailures.steps cannot have fence or deleteMachine")
 public record GrayFailures(
     @JsonPropertyDescription(
             "Whether gray failures are detected. The operator runs an idle canary pod on each node, which agents probe, and sets the node condition SerfDegraded in either mode. Default: false.")
@@ -30,7 +29,7 @@ public record GrayFailures(
         @Default("Degraded")
         HungKubelet hungKubelet,
     @JsonPropertyDescription(
-            "The steps for a degraded node, with the same fields as spec.steps. Their delays count from the diagnosis. One degraded node is healed at a time, and at most three per hour.")
+            "The steps for a degraded node, like spec.steps without fence and deleteMachine. Their delays count from the diagnosis. One degraded node is healed at a time, and at most three per hour.")
         @Default("[]")
         @Size(max = 8)
         List<HealingStep> steps) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
             + " has(self.replacePods), has(self.evict), has(self.job),"
-            + " has(self.webhook), has(self.fence),  has(self.deleteMachine)]"
+            + " has(self.webhook), has(self.fence), has(self.deleteMachine)]"
             + ".filter(given, given).size() == 1",
     message =
         "a step does exactly one thing, such as cordon or taint: use a separate step for each action")

@@ -66,7 +66,7 @@ public record SerfHealingPolicySpec(
         @Default("{}")
         GrayFailures grayFailures,
     @JsonPropertyDescription(
-            "Observe: the operator only records what it would do, and needs no permissions to change nodes or pods. It still"
+            "Observe: the operator only records what it would do. It still runs the pods for grayFailures and traffic.resetConnections, sets SerfDegraded, and"
                 + " undoes steps that ran in mode Enforce. Enforce: the operator runs the steps. Default: Observe.")
         @Default("Observe")
         Mode mode,

@@ -1,6 +1,7 @@
 package io.kserf.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.binaries.Repository;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Manifests at a real API server: default values, messages for rejected ones, and the columns of
@@ -76,10 +78,10 @@ class AdmissionIT {
   /** A rule that is tested only one way might reject everything, or nothing. */
   @Test
   void everyRuleOfTheCrdsRejectsAManifestAndAcceptsAnother() {
-    // The elements of both lists of steps are generated from one class.
+    // The fields in both lists of steps are generated from one class.
     var rules =
         Rules.ofTheManifests().stream()
-            .filter(rule -> !rule.path().startsWith("spec.grayFailures.steps[]"))
+            .filter(rule -> !rule.path().startsWith("spec.grayFailures.steps[]."))
             .toList();
     assertThat(rules).hasSizeGreaterThan(30);
 
@@ -115,6 +117,17 @@ class AdmissionIT {
 
   private static String outcome(Accepted accepted) {
     return OUTCOMES.computeIfAbsent(accepted, manifest -> api.accepted(manifest.manifest()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fence", "deleteMachine"})
+  void aStepForADegradedNodeIsRejectedIfItsActionIsPruned(String action) {
+    var spec =
+        "{clusterRef: {name: f, namespace: ns}, grayFailures: {steps: [{after: 1m, %s: {}}]}}";
+    var policy = manifest("SerfHealingPolicy", "pruned", spec.formatted(action));
+
+    assertThatThrownBy(() -> api.apply(policy, "--validate=false", "--dry-run=server"))
+        .hasMessageContaining("grayFailures.steps cannot have fence or deleteMachine");
   }
 
   @Test

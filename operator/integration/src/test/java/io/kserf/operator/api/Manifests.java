@@ -132,8 +132,10 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{deleteMachine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {}}, {fence: {}}]} | at most one fence
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{after: 1m, fence: {}}]}} | cannot have fence or deleteMachine
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{after: 1m, deleteMachine: {}}]}} | cannot have fence or deleteMachine
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{after: 1m, fence: {}}]}} | unknown field "spec.grayFailures.steps[0].fence"
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{after: 1m, deleteMachine: {}}]}} | unknown field "spec.grayFailures.steps[0].deleteMachine"
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {}, cordon: {}}]}} | exactly one thing
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {effect: NoExecute}}]}} | needs after
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {}}, {evict: {}}]}} | needs after
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{replacePods: {}}]}} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {}}}]} | either a job or a webhook

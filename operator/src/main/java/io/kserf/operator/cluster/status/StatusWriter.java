@@ -24,8 +24,8 @@ public final class StatusWriter {
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
 
   /**
-   * The average interval between two writes of a cluster's slices. SerfServices and healing depend
-   * on the slices.
+   * The average interval between two writes of a cluster's slices. SerfServices depend on the
+   * slices.
    */
   private static final Duration SLICE_INTERVAL = Duration.ofMillis(500);
 
