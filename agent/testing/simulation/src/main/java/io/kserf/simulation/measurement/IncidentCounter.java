@@ -13,7 +13,6 @@ public final class IncidentCounter {
 
   private final Map<String, Long> lastFailedAt = new HashMap<>();
   private int incidents;
-  private int reports;
 
   /**
    * @param counts decides from the names of the observer and the failed member whether a report
@@ -33,7 +32,6 @@ public final class IncidentCounter {
   }
 
   private void count(String member, long now) {
-    reports++;
     Long before = lastFailedAt.put(member, now);
     if (before == null || now - before > INCIDENT_NANOS) {
       incidents++;
@@ -43,10 +41,5 @@ public final class IncidentCounter {
   /** How often a member was declared failed; reports by several observers count once. */
   public int incidents() {
     return incidents;
-  }
-
-  /** The number of reports by all observers. */
-  public int reports() {
-    return reports;
   }
 }

@@ -12,8 +12,4 @@ public record VirtualStopwatch(VirtualTime time, long startNanos) {
   public long millis() {
     return (time.nowNanos() - startNanos) / 1_000_000;
   }
-
-  public double seconds() {
-    return millis() / 1000.0;
-  }
 }

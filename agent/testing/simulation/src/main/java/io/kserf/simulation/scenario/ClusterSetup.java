@@ -49,7 +49,8 @@ final class ClusterSetup {
   }
 
   /** An established cluster of any size. */
-  static VirtualCluster settled(Options options, long seed, UnaryOperator<SwimConfig> changes) {
+  private static VirtualCluster settled(
+      Options options, long seed, UnaryOperator<SwimConfig> changes) {
     var cluster = unstarted(options, seed, changes);
     cluster.settle();
     cluster.run(IDLE_TIME);
@@ -61,12 +62,11 @@ final class ClusterSetup {
     return options.nodes() > MAX_FORMED;
   }
 
-  /** Returns the configuration with three timing settings replaced. */
-  static SwimConfig withTiming(
-      SwimConfig config,
-      int suspicionMaxTimeoutMult,
-      Duration pushPullInterval,
-      int awarenessMaxMultiplier) {
+  /**
+   * In a very large cluster push/pulls would take most of the simulation's time. Gossip alone has
+   * to reach all members.
+   */
+  static SwimConfig withoutPushPulls(SwimConfig config) {
     Timing t = config.timing();
     var timing =
         new Timing(
@@ -74,11 +74,11 @@ final class ClusterSetup {
             t.indirectChecks(),
             t.retransmitMult(),
             t.suspicionMult(),
-            suspicionMaxTimeoutMult,
-            pushPullInterval,
+            t.suspicionMaxTimeoutMult(),
+            Duration.ZERO,
             t.probeInterval(),
             t.probeTimeout(),
-            awarenessMaxMultiplier,
+            t.awarenessMaxMultiplier(),
             t.gossipInterval(),
             t.gossipNodes(),
             t.gossipToTheDeadTime());
@@ -94,7 +94,8 @@ final class ClusterSetup {
   }
 
   /** Creates the hosts without starting their processes. */
-  static VirtualCluster unstarted(Options options, long seed, UnaryOperator<SwimConfig> changes) {
+  private static VirtualCluster unstarted(
+      Options options, long seed, UnaryOperator<SwimConfig> changes) {
     var wireOptions = WireOptions.SERF.withCompression(options.nodes() < LARGE);
     UnaryOperator<SwimConfig> settings =
         lan -> {

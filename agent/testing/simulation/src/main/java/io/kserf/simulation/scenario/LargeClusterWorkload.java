@@ -7,8 +7,6 @@ import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.simulation.measurement.IncidentCounter;
 import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
-import io.kserf.swim.SwimConfig;
-import io.kserf.swim.Timing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,20 +43,10 @@ final class LargeClusterWorkload {
               options,
               options.seed() + run,
               ClusterSetup.startsSettled(options)
-                  ? LargeClusterWorkload::withoutPushPulls
+                  ? ClusterSetup::withoutPushPulls
                   : config -> config);
       work(cluster, options, report);
     }
-  }
-
-  /**
-   * In a very large cluster push/pulls would take most of the simulation's time. Gossip alone has
-   * to reach all members.
-   */
-  private static SwimConfig withoutPushPulls(SwimConfig config) {
-    Timing t = config.timing();
-    return ClusterSetup.withTiming(
-        config, t.suspicionMaxTimeoutMult(), Duration.ZERO, t.awarenessMaxMultiplier());
   }
 
   /** Crashes a member, and lets it come back. */

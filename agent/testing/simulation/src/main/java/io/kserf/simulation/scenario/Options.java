@@ -48,14 +48,6 @@ record Options(
     return new Options(nodes, 1, runs, duration, Profile.LAN, false, Map.of());
   }
 
-  Options withNodes(int other) {
-    return new Options(other, seed, runs, duration, profile, serfPacing, settings);
-  }
-
-  Options withSerfPacing(boolean other) {
-    return new Options(nodes, seed, runs, duration, profile, other, settings);
-  }
-
   /** Adds a scenario-specific setting with its default value. */
   Options with(String key, Object value) {
     var more = new TreeMap<>(settings);
@@ -98,10 +90,6 @@ record Options(
 
   Pacing pacing() {
     return serfPacing ? Pacing.SERF : Pacing.EAGER;
-  }
-
-  String pacingName() {
-    return serfPacing ? "Serf's" : "Kserf's";
   }
 
   /**

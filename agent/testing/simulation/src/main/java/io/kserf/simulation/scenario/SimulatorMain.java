@@ -11,25 +11,18 @@ import java.util.List;
 public final class SimulatorMain {
   private static final List<Scenario> SCENARIOS =
       List.of(
-          Events.SCENARIO,
-          Convergence.SCENARIO,
           Crash.SCENARIO,
           PowerCut.SCENARIO,
           LinkFault.SLOW_LINK,
           LinkFault.OUTAGE,
-          Paused.SCENARIO,
-          Bootstrap.SCENARIO,
           FlipFlop.SCENARIO,
-          Partition.SCENARIO,
-          MassRestart.SCENARIO,
           Steady.SCENARIO,
           Zones.SCENARIO,
           LargeClusterWorkload.SCENARIO,
           Matrix.SCENARIO,
           Matrix.CHAOS,
           Matrix.REPLAY,
-          FalseFailures.SCENARIO,
-          Burst.SCENARIO);
+          FalseFailures.SCENARIO);
 
   private SimulatorMain() {}
 

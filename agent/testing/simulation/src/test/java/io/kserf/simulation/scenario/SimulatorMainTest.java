@@ -66,30 +66,15 @@ class SimulatorMainTest {
     assertThat(printed()).contains("30 % loss", "pauses of 5 s");
   }
 
-  @Test
-  void aBurstReachesAllMembers() {
-    assertThat(run("burst --nodes 4 --runs 1")).as(errors()).isZero();
-
-    assertThat(printed()).contains("Kserf's");
-  }
-
   /** Runs each scenario in a small cluster. The same seed prints the same bytes. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "crash --nodes 8 --runs 1",
-        "event --nodes 12 --set events=2",
-        "convergence --nodes 30 --set events=2",
-        "paused --nodes 8 --set paused=2 --runs 1 --duration 40s",
-        "bootstrap --nodes 20",
         "flipflop --nodes 12 --set bad=1 --duration 40s",
-        "partition --nodes 10 --runs 1 --set apart-minutes=1",
-        "restart --nodes 12",
         "fleet --nodes 12 --duration 1m",
-        "restart --nodes 12 --set disk=false",
         "steady --nodes 8 --duration 10s --set settle-minutes=0.5",
         "zones --nodes 6 --duration 10s",
-        "burst --nodes 4 --runs 1",
         "chaos --nodes 5 --runs 2 --set steps=20 --duration 1m"
       })
   void theSameSeedPrintsTheSameToTheByte(String line) {
