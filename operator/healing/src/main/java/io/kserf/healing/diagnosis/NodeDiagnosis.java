@@ -27,9 +27,10 @@ import java.util.function.Predicate;
  * <p>A node is down in these cases:
  *
  * <ul>
- *   <li><b>It has failed.</b> Enough agents report its member as failed, none disagrees, and its
- *       port has been silent for {@link Timings#MIN_SILENCE}. If the port cannot be probed, its
- *       Lease must be overdue instead.
+ *   <li><b>It has failed.</b> Enough agents, not all in its own zone, report its member as failed,
+ *       none disagrees, and its port has been silent for {@link Timings#MIN_SILENCE}, or for {@link
+ *       Timings#CERTAIN_SILENCE} after a false alarm. If the port cannot be probed, its Lease must
+ *       be overdue instead.
  *   <li><b>It hangs.</b> Its member has failed and Kubernetes has given up on it, even if its
  *       kernel still answers, as with a hung disk or exhausted memory.
  *   <li><b>It has shut down.</b> It has no member, is not Ready, and has not renewed its Lease for
@@ -120,6 +121,8 @@ public final class NodeDiagnosis {
       return Finding.of(
           Diagnosis.AGENT_DOWN, "its kubelet has renewed the node's Lease since its agent failed");
     }
+    // A node that Kubernetes has given up needs no silent port, but a port that answers protects
+    // it unless it hangs.
     // With addressTags, an answer on the second network always protects the node.
     boolean isGivenUp =
         isOverdue
@@ -204,6 +207,21 @@ public final class NodeDiagnosis {
         silentFrom.isPresent()
             && (now.isBefore(silentFrom.get()) || node.keepsRenewingSince(silentFrom.get(), now));
     return agentWorks || hostWorks ? node.podNetwork().failure() : Optional.empty();
+  }
+
+  /** A degraded node is alive, so only its own healing acts on this finding. */
+  private static Optional<Finding> grayFinding(
+      Optional<GrayFailure> failure, boolean isUp, Recovery.GrayPeriod period) {
+    if (failure.isPresent() && failure.get().degradesNode()) {
+      return Optional.of(Finding.of(Diagnosis.DEGRADED, failure.get().message()));
+    }
+    if (isUp && period.recoveredSince().isEmpty()) {
+      return Optional.of(
+          Finding.of(
+              Diagnosis.INSUFFICIENT_DATA,
+              "nothing has shown yet that its canary and its kubelet work again"));
+    }
+    return Optional.empty();
   }
 
   /**
@@ -376,6 +394,8 @@ public final class NodeDiagnosis {
         isFalseAlarmOfMember()
             || diagnosis == Diagnosis.AGENT_DOWN
             || diagnosis == Diagnosis.PARTITIONED;
+    var grayPeriod =
+        Recovery.grayPeriod(previous, node, isDegraded, upSince, graySettings.enabled(), now);
     var failures = failures(finding, isUp);
     var lastHeartbeat =
         node.lease().filter(Evidence.Lease::seenRenewed).map(Evidence.Lease::lastRenewal);
@@ -391,8 +411,8 @@ public final class NodeDiagnosis {
         .isProbed(node.port().isPresent())
         .isFlapping(failures.isFlapping(now))
         .grayFailure(grayFailure)
-        .grayPeriod(
-            Recovery.grayPeriod(previous, node, isDegraded, upSince, graySettings.enabled(), now))
+        .grayFinding(grayFinding(grayFailure, isUp, grayPeriod))
+        .grayPeriod(grayPeriod)
         .lastFalseAlarm(isFalseAlarm ? Optional.of(now) : previous.lastFalseAlarm())
         .failures(failures)
         .build();

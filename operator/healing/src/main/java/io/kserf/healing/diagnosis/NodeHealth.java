@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param isProbed whether a recent probe of the machine counts
  * @param isFlapping whether the machine has failed more than once recently
  * @param grayFailure the fault of a node that is alive, or of a path to it
+ * @param grayFinding what the healing of a degraded node goes by; empty if that is {@code finding}
  * @param lastFalseAlarm when the machine last answered although its member was lost
  */
 @RecordBuilder
@@ -46,6 +47,7 @@ public record NodeHealth(
     boolean isProbed,
     boolean isFlapping,
     Optional<GrayFailure> grayFailure,
+    Optional<Finding> grayFinding,
     Recovery.GrayPeriod grayPeriod,
     Optional<Instant> lastFalseAlarm,
     Failures failures)
@@ -143,24 +145,18 @@ public record NodeHealth(
   }
 
   /**
-   * Returns this node as a healing with the given diagnosis sees it. For {@code DEGRADED}, the node
-   * is away while it is degraded, and up only when that has ended. For all other purposes, a
-   * degraded node is up.
+   * Selects the part of the diagnosis that applies to a healing with this trigger. For {@code
+   * DEGRADED}, the node is away while it is degraded, and up only when that has ended. For all
+   * other purposes, a degraded node is up.
    */
   public NodeHealth forHealingOf(Diagnosis trigger) {
     if (trigger != Diagnosis.DEGRADED) {
       return this;
     }
-    var view = NodeHealthBuilder.builder(this).upSince(grayPeriod.recoveredSince());
-    if (isDegraded()) {
-      view.finding(Finding.of(trigger, degradation().orElseThrow().message()))
-          .awaySince(Optional.of(grayPeriod.since()));
-    } else if (isUp() && grayPeriod.recoveredSince().isEmpty()) {
-      view.finding(
-          Finding.of(
-              Diagnosis.INSUFFICIENT_DATA,
-              "nothing has shown yet that its canary and its kubelet work again"));
-    }
-    return view.build();
+    return NodeHealthBuilder.builder(this)
+        .finding(grayFinding.orElse(finding))
+        .awaySince(isDegraded() ? Optional.of(grayPeriod.since()) : awaySince)
+        .upSince(grayPeriod.recoveredSince())
+        .build();
   }
 }

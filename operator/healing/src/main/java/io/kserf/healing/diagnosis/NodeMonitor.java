@@ -101,7 +101,9 @@ public final class NodeMonitor {
     var state = stateOf(node);
     var evidence = node.grayFailure().map(GrayFailure::message).orElse(node.finding().evidence());
     var line = "node " + node.name() + " is " + state + ": " + evidence;
-    if (node.diagnosis() == Diagnosis.HEALTHY && node.grayFailure().isEmpty()) {
+    if (node.diagnosis() == Diagnosis.HEALTHY
+        && node.grayFailure().isEmpty()
+        && !node.mayBeDown()) {
       log.resolve(Topic.HEALTH, node.name(), state, line);
     } else {
       log.report(Topic.HEALTH, node.name(), state, line);
@@ -110,6 +112,9 @@ public final class NodeMonitor {
 
   /** Names everything about a node's health that makes a difference to an action. */
   private static String stateOf(NodeHealth node) {
+    if (node.diagnosis() == Diagnosis.HEALTHY && node.mayBeDown()) {
+      return "not Ready, but not diagnosed as down";
+    }
     var details = new StringJoiner(", ", " (", ")").setEmptyValue("");
     if (node.grayFailure().isPresent()) {
       details.add(Enums.nameOf(node.grayFailure().get().kind()));
@@ -136,6 +141,17 @@ public final class NodeMonitor {
           "agents",
           "InsufficientData",
           "no node is diagnosed, because " + cluster.insufficientData().get());
+    }
+    if (cluster.hasLeaseReadFailed()) {
+      log.report(
+          Topic.CLUSTER,
+          "Leases",
+          "Leases unread",
+          "reading the Leases of the suspect nodes fails or takes over %d s, so no Lease counts as overdue"
+              .formatted(Timings.LONGEST_LEASE_READ.toSeconds()));
+    } else {
+      log.resolve(
+          Topic.CLUSTER, "Leases", "Leases read", "the reads of Leases no longer hold any healing");
     }
     if (cluster.kubeletsReachApiServer()) {
       log.resolve(

@@ -17,7 +17,8 @@ import java.util.Optional;
  * is required:
  *
  * <ol>
- *   <li>Any sign of life ends the diagnosis {@code NodeDown}, so that no further step runs.
+ *   <li>Any sign of life ends the diagnosis {@code NodeDown}, so that no further step runs. If the
+ *       machine or its kubelet hangs, the parts that have answered all along are no sign of life.
  *   <li>The node is <em>up</em> once its member, its agent or its kubelet is alive. It gets its
  *       traffic and its detached pods back, and no fence turns it off.
  *   <li>The node is <em>stable</em> once it has been up for {@code recovery.stableFor}. Its steps
@@ -25,8 +26,9 @@ import java.util.Optional;
  * </ol>
  *
  * <p>For the healing of a degraded node, up also means that the node has {@linkplain #grayPeriod
- * proven} that its fault is over. A fence that has released a machine outlasts its policy, so it
- * needs no diagnosis: it ends when the kubelet has renewed its Lease and has unmounted its volumes.
+ * proven} that its fault is over: such a healing passes {@link NodeHealth#forHealingOf} to these
+ * methods. A fence that has released a machine outlasts its policy, so it needs no diagnosis: it
+ * ends when the kubelet has renewed its Lease and has unmounted its volumes.
  */
 public final class Recovery {
   private Recovery() {}

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param lostElsewhere the Nodes that are not selected and whose members are lost
  * @param agents the number of agents in the cluster
  * @param insufficientData why no node can be diagnosed; empty if diagnoses are possible
- * @param hasLeaseReadFailed whether the Leases of the suspect nodes cannot be read
+ * @param hasLeaseReadFailed whether the Leases of the suspect nodes cannot be read in time
  * @param kubeletsReachApiServer false if most live nodes have missed a renewal of their Leases
  * @param hasProbed whether the first probe of the machines has ended. Before that, a silent port is
  *     no evidence

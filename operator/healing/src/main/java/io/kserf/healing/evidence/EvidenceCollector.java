@@ -227,7 +227,7 @@ public final class EvidenceCollector {
         aliveNodes(inputs).limit(SAMPLED_LEASES).toList(),
         histories.size());
     reconnectWithoutMember(observed, demand.mayGetStep(), now);
-    checkKubelets(observed, policy, inputs);
+    checkKubelets(observed, known, policy, inputs);
     if (!inputs.reachesMajority()) {
       portProbes.clear(); // The agents that probed may be the ones that are cut off.
       leases.giveKubeletsTime(); // The partition may also separate them from the API server.
@@ -280,17 +280,23 @@ public final class EvidenceCollector {
   }
 
   /** Sends a request to each kubelet that has stopped reporting although its agent works. */
-  private void checkKubelets(List<Observed> observed, SerfHealingPolicySpec policy, Inputs inputs) {
+  private void checkKubelets(
+      List<Observed> observed,
+      Map<String, ? extends KnownNode> known,
+      SerfHealingPolicySpec policy,
+      Inputs inputs) {
     var gray = policy.grayFailures();
-    if (!gray.enabled()
-        || gray.hungKubelet() != GrayFailures.HungKubelet.NODE_DOWN
-        || !leases.doKubeletsReachApiServer()) {
+    if (!gray.enabled() || gray.hungKubelet() != GrayFailures.HungKubelet.NODE_DOWN) {
       return;
     }
     for (var node : observed) {
       var history = node.history;
+      boolean isDiagnosed =
+          node.wasAway
+              || (known.get(node.name()) instanceof KnownNode previous && previous.isDegraded());
       boolean mayHang =
-          history.member == MemberState.ALIVE
+          isDiagnosed
+              && history.member == MemberState.ALIVE
               && inputs.reports().answers(node.name())
               && ClusterNode.isUnheardOf(node.node);
       if (mayHang
@@ -479,12 +485,12 @@ public final class EvidenceCollector {
     var now = clock.instant();
     boolean isSuspect = node.history.member.isLost() || node.hasJustLeft(now) || node.wasAway;
     if (!required.addressTags().isEmpty()) {
-      return isSuspect || isGivenUp(node, now);
+      return isSuspect || isLongGone(node, now);
     }
-    return isSuspect && (mayGetStep.test(node.history.uid) || !isGivenUp(node, now));
+    return isSuspect && (mayGetStep.test(node.history.uid) || !isLongGone(node, now));
   }
 
-  private boolean isGivenUp(Observed node, Instant now) {
+  private boolean isLongGone(Observed node, Instant now) {
     var lease = leaseOf(node).orElse(null);
     return !ClusterNode.isReady(node.node)
         && lease != null

@@ -3,7 +3,6 @@ package io.kserf.healing.evidence;
 import io.kserf.healing.evidence.GrayFailure.Kind;
 import io.kserf.operator.common.util.Instants;
 import io.kserf.rpc.protocol.RpcAddressProbe;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,8 +39,6 @@ final class Investigation {
 
   private static final int LOSS_GAPS = 4;
   private static final int SAMPLED_PODS = 3;
-  private static final Duration PODS_VALID_FOR = Duration.ofSeconds(15);
-  private static final Duration HOST_ANSWER_VALID_FOR = Duration.ofSeconds(3);
 
   final Canary canary;
   final Instant startedAt;
@@ -110,7 +107,7 @@ final class Investigation {
   }
 
   boolean knowsPods(Instant now) {
-    return Instants.isWithin(podsReadAt, PODS_VALID_FOR, now);
+    return Instants.isWithin(podsReadAt, Timings.POD_LIST_LIFETIME, now);
   }
 
   /** The canaries with which this prober shows that its own network works. */
@@ -134,7 +131,7 @@ final class Investigation {
     } else if (paths.get(prober) instanceof Path path) {
       path.sampledAt = now;
       if (probe.answers(canary.host())) {
-        hostSilentFrom = now.plus(HOST_ANSWER_VALID_FOR);
+        hostSilentFrom = now.plus(Timings.HOST_ANSWER_LIFETIME);
       }
       path.samples.addFirst(
           new Sample(

@@ -86,9 +86,8 @@ final class LeaseReads {
     var now = clock.instant();
     isRunning = false;
     lastEnd = now;
-    hasFailed = answer.isEmpty();
-    leases.onAnswer(requestedAt, answer);
-    if (hasFailed) {
+    hasFailed = !leases.onAnswer(requestedAt, answer);
+    if (answer.isEmpty()) {
       return;
     }
     if (!hasReadAll && leases.areOverdue(alive)) {
@@ -103,7 +102,7 @@ final class LeaseReads {
     }
   }
 
-  /** Whether some nodes are suspect, and the last read of their Leases has failed. */
+  /** Whether some nodes are suspect, and the last read of their Leases has failed or was slow. */
   boolean hasFailed() {
     return hasFailed;
   }

@@ -60,12 +60,15 @@ public final class NodeLeaseTracker {
    * Records the answer to a request for Leases.
    *
    * @param answer empty if the request has failed
+   * @return whether the answer has arrived in time to count
    */
-  void onAnswer(Instant requestedAt, Optional<List<Lease>> answer) {
+  boolean onAnswer(Instant requestedAt, Optional<List<Lease>> answer) {
     answer.ifPresent(leases -> leases.forEach(this::observe));
     if (answer.isEmpty() || requestedAt.plus(Timings.LONGEST_LEASE_READ).isBefore(now())) {
       resetObservation();
+      return false;
     }
+    return true;
   }
 
   /**

@@ -52,9 +52,6 @@ public final class PodNetworkMonitor {
   private static final int QUORUM = 3;
   private static final int MAX_INVESTIGATIONS = 20;
 
-  /** After a reboot or an update, a new canary has this long to answer. */
-  private static final Duration STARTUP_TIME = Duration.ofMinutes(1);
-
   private static final Duration POD_READ_INTERVAL = Duration.ofSeconds(5);
 
   /** An investigation without a result makes room for others after this time. */
@@ -314,7 +311,8 @@ public final class PodNetworkMonitor {
 
   private boolean isExpectedToAnswer(Canary canary) {
     var now = clock.instant();
-    boolean hasStarted = now.isAfter(listedAt.getOrDefault(canary, now).plus(STARTUP_TIME));
+    boolean hasStarted =
+        now.isAfter(listedAt.getOrDefault(canary, now).plus(Timings.CANARY_STARTUP_TIME));
     return isInService(canary)
         && nodes.get(canary.node()) instanceof KnownNode node
         && (answered.contains(canary)

@@ -6,9 +6,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durations on which the safety of healing rests, apart from those that a policy sets. The
- * class fails to load if they contradict each other. Intervals that only limit load are defined
- * where they are used.
+ * The durations on which the safety of healing rests, apart from those of a policy and of the
+ * leader election. The class fails to load if they contradict each other. Intervals that only limit
+ * load are defined where they are used.
  */
 public final class Timings {
   // Evidence
@@ -57,6 +57,15 @@ public final class Timings {
    */
   public static final Duration WIDESPREAD_COOLDOWN = Duration.ofSeconds(30);
 
+  /** The addresses of a suspect node's pods are probed for this long after they were read. */
+  public static final Duration POD_LIST_LIFETIME = Duration.ofSeconds(15);
+
+  /** A host whose pods are silent counts as alive for this long after its own answer. */
+  public static final Duration HOST_ANSWER_LIFETIME = Duration.ofSeconds(3);
+
+  /** After a reboot or an update, a new canary has this long to answer. */
+  public static final Duration CANARY_STARTUP_TIME = Duration.ofMinutes(1);
+
   // Diagnosis
 
   /** A port must be silent for this long, because an answer may only be late. */
@@ -98,6 +107,20 @@ public final class Timings {
   /** A machine that is not back this long after it was turned on no longer holds other fences. */
   public static final Duration BOOT_TIME = Duration.ofMinutes(15);
 
+  // Steps
+
+  /**
+   * Some tools write back a node's whole list of taints without an optimistic lock. So a taint that
+   * changes this soon after the healing's own write was overwritten by mistake, whereas a later
+   * change is deliberate.
+   */
+  public static final Duration OVERWRITE_WINDOW = Duration.ofSeconds(5);
+
+  /**
+   * How late an overwritten taint is still restored, if the API server or this operator is slow.
+   */
+  public static final Duration RESTORE_WINDOW = Duration.ofMinutes(1);
+
   // Fences
 
   /** A slow device may take this long to answer after the Node and the quorum were read. */
@@ -115,6 +138,12 @@ public final class Timings {
    * again for hours.
    */
   public static final Duration PROOF_LIFETIME = Duration.ofMinutes(1);
+
+  /** A Lease with a longer duration is a lock and no leader election, so no fence releases it. */
+  public static final Duration LONGEST_ELECTION = Duration.ofMinutes(5);
+
+  /** A Secret that reports a running node as off loses its verification after this time. */
+  public static final Duration WRONG_SECRET_DELAY = Duration.ofSeconds(15);
 
   static {
     requireShorter(
@@ -150,6 +179,10 @@ public final class Timings {
         GOSSIP_DELAY,
         STORM_COOLDOWN,
         "a node that fails again at the end of a storm must be counted before any delay starts");
+    requireShorter(
+        GOSSIP_DELAY,
+        WRONG_SECRET_DELAY,
+        "a machine that has just lost its power must not make its Secret look wrong");
     requireShorter(
         JOB_START_LIMIT,
         PROOF_LIFETIME,

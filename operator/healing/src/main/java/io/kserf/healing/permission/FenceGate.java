@@ -160,9 +160,12 @@ record FenceGate(FenceState state, Permission byPolicy, Leadership leadership, I
   }
 
   private Held lackOfQuorum(HoldReason reason) {
+    var quorum = state.quorum();
+    var message =
+        "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
+            .formatted(quorum.readyOthers(), quorum.members());
     return new Held(
         reason,
-        "etcd might lose its quorum, because only %d of %d control plane nodes have a ready API server without this node"
-            .formatted(state.quorum().readyOthers(), state.quorum().members()));
+        quorum.failures().isEmpty() ? message : message + ": " + quorum.failures().getFirst());
   }
 }

@@ -52,15 +52,22 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Leadership</b> holds everything in a standby, except the marks on the leader's own node.
  *   <li><b>A pause</b> of the policy or the node holds every new action, and the undoing of steps.
  *       Pods still get their traffic back.
- *   <li><b>Mode Observe</b> turns every action into a report, except the condition SerfDegraded.
+ *   <li><b>Mode Observe</b> turns every new action into a report, except the condition
+ *       SerfDegraded.
  *   <li><b>Another tool's marker</b> on the Node holds steps, fences and resets. {@link
  *       NodeExemption} lists the markers.
  *   <li><b>Limits</b> hold steps and fences, but never traffic or node conditions.
  *   <li><b>Delays and outdated evidence</b> hold each action for as long as a mistake would cost.
+ *       The delay of a harmful step or a fence starts again when a pause, a marker, a limit or mode
+ *       Observe ends, and {@link Timings#STORM_COOLDOWN} after a storm. {@link BlockHistory}
+ *       remembers these times.
  *   <li><b>Turning a machine off</b> is also held by a user's cordon, etcd's quorum, {@code
  *       limits.maxFenced}, a reboot loop, and any doubt that it is away. {@link FenceGate} lists
  *       these conditions.
  * </ul>
+ *
+ * <p>Once a fence has turned its machine off or has started to release it, or a user has confirmed
+ * that it is off, no mode, pause or limit holds the release, because the pods are gone already.
  *
  * <p>An action that is allowed on a node still leaves out the pods that do not {@linkplain
  * PodConsent consent}.
@@ -68,7 +75,7 @@ import org.jspecify.annotations.Nullable;
 public final class Permissions {
   private static final int MAX_DEGRADED_PER_HOUR = 3;
   private static final Held OBSERVING =
-      new Held(HoldReason.OBSERVING, "the policy is now in Observe mode");
+      new Held(HoldReason.OBSERVING, "the policy is now in Observe mode, or needs a correction");
   static final Held OUTDATED =
       new Held(
           HoldReason.OUTDATED_EVIDENCE, "the evidence is outdated, and is being collected again");

@@ -2,6 +2,7 @@ package io.kserf.healing.permission;
 
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Verdict.Diagnosed;
 import io.kserf.operator.common.util.Durations;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class StepDelays {
    * The cooldown applies, and delays start again after a block, for steps that cannot be undone and
    * for hooks that the user has declared harmful by giving them a delay.
    */
-  private static boolean isHarmful(HealingStep step) {
+  public static boolean isHarmful(HealingStep step) {
     return step.isIrreversible()
         || (step.after() != null && (step.job() != null || step.webhook() != null));
   }
@@ -68,5 +69,15 @@ public final class StepDelays {
     return Optional.ofNullable(spec.traffic().markPodsNotReady().otherPodsAfter())
         .map(Durations::parse)
         .or(() -> ofFirst(HealingStep::isIrreversible, beforeFence));
+  }
+
+  /** Describes for the log a delay that has started again after a block; empty if it has not. */
+  public static String describeRestart(Diagnosed verdict, Duration delay, Instant now) {
+    var left = Duration.between(now, verdict.waitingSince().orElse(now).plus(delay));
+    if (verdict.waitingSince().equals(verdict.node().awaySince()) || !left.isPositive()) {
+      return "";
+    }
+    return "; the delay starts again when a block ends, and %d s after a storm, so %d s are left"
+        .formatted(Timings.STORM_COOLDOWN.toSeconds(), Math.ceilDiv(left.toMillis(), 1000));
   }
 }

@@ -28,7 +28,7 @@ class FenceGateTest {
   private Instant waitingSince = NOW.minusSeconds(60);
   private Instant observedAt = NOW;
   private Permission block = Permission.ALLOWED;
-  private Quorum quorum = new Quorum(3, 2);
+  private Quorum quorum = new Quorum(3, 2, List.of());
   private List<SerfFence> fences = List.of();
   private Leadership leadership = Leadership.SOLE;
 
@@ -91,7 +91,7 @@ class FenceGateTest {
     assertThat(obstacle()).contains(HoldReason.NEEDS_USER);
     fence = requested("n1", METHODS + ", allowControlPlane: true");
     assertThat(obstacle()).isEmpty();
-    quorum = new Quorum(4, 2);
+    quorum = new Quorum(4, 2, List.of());
     assertThat(obstacle()).contains(HoldReason.QUORUM);
   }
 

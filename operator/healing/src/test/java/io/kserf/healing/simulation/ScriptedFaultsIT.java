@@ -260,6 +260,53 @@ class ScriptedFaultsIT {
   }
 
   @Test
+  void aReportThatAMemberHasLeftIsNoSignOfLife() {
+    var world = new World();
+    world.runTo(0);
+    var observers = world.oracle.leaseHolder.orElseThrow().agents.reports().views();
+    var witness =
+        observers.stream()
+            .map(view -> world.cluster.machine(view.agent()))
+            .filter(it -> it != world.machine)
+            .findFirst()
+            .orElseThrow();
+    for (var other : world.cluster.machines.values()) {
+      if (other != witness && other != world.machine) {
+        world.cluster.network.sever(witness.hosts.agent(), other.hosts.agent());
+        world.cluster.network.sever(world.machine.hosts.agent(), other.hosts.agent());
+      }
+    }
+    world.machine.stopAgent(() -> {});
+    world.runTo(20);
+    world.machine.turnOff();
+    world.runTo(30);
+
+    assertThat(world.replica.isReady).isFalse();
+  }
+
+  /**
+   * The restarted agents learn from the old member list of a frozen one that a dead node is alive.
+   */
+  @Test
+  void aRevivedMemberOfADeadNodeCountsTowardsAStorm() {
+    var world = new World();
+    world.runTo(0);
+    var frozen = world.workers.get(1);
+    frozen.freezeAgent(Duration.ofSeconds(90));
+    world.injector.pausePolicyFor(Duration.ofSeconds(80));
+    world.machine.turnOff();
+    world.runTo(10);
+    var others = world.cluster.machines.values().stream().filter(it -> it != frozen).toList();
+    others.forEach(SimulatedMachine::killAgent);
+    others.forEach(SimulatedMachine::startAgent);
+    world.runTo(60);
+    world.workers.subList(2, 4).forEach(SimulatedMachine::turnOff);
+    world.runTo(150);
+
+    assertThat(world.cluster.controlPlane.healings).isEmpty();
+  }
+
+  @Test
   void theLastMachinesToReturnFromAStormAreNotEvicted() {
     var world = new World();
     for (int i = 0; i < 3; i++) {

@@ -112,7 +112,7 @@ final class SimulatedFenceWorker extends SimulatedWorker<SerfFence> implements F
             .filter(
                 server -> cluster.hasQuorum(server) && cluster.areConnected(operator.host, server))
             .count();
-    return new Quorum(members.size(), (int) ready);
+    return new Quorum(members.size(), (int) ready, List.of());
   }
 
   @Override

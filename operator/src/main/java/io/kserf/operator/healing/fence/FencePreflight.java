@@ -12,6 +12,7 @@ import io.kserf.healing.actions.fence.VerifiedSecrets;
 import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.evidence.Evidence;
+import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Action;
 import io.kserf.healing.permission.Permissions;
 import io.kserf.operator.common.resources.ResourceNames;
@@ -56,9 +57,6 @@ public final class FencePreflight implements AutoCloseable {
 
   /** The interval after a failure that may pass by itself, such as a BMC that does not answer. */
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-
-  /** A machine that is found off may just have failed, which gossip reports within this time. */
-  private static final Duration GOSSIP_DELAY = Duration.ofSeconds(15);
 
   private static final String FOUND_OFF =
       "the method reports the machine as off although the node is running, so its Secret may name another machine";
@@ -163,7 +161,9 @@ public final class FencePreflight implements AutoCloseable {
       } else {
         failures.add(describeFailure(key.node().name(), result.power()));
         if (result.power().kind() == PowerResult.Kind.OFF
-            && Instants.ageOf(result.readAt(), clock.instant()).compareTo(GOSSIP_DELAY) > 0) {
+            && Instants.ageOf(result.readAt(), clock.instant())
+                    .compareTo(Timings.WRONG_SECRET_DELAY)
+                > 0) {
           verified.remove(prefixOf(key));
         }
       }

@@ -4,13 +4,15 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.kserf.healing.permission.Quorum;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -38,7 +40,7 @@ final class QuorumCheck {
             client.resources(EndpointSlice.class).inNamespace("default").withName("kubernetes")
                 ::get);
     if (slice == null || slice.getEndpoints() == null || slice.getPorts().isEmpty()) {
-      return new Quorum(members.size(), 0);
+      return new Quorum(members.size(), 0, List.of());
     }
     var servers =
         slice.getEndpoints().stream()
@@ -53,17 +55,17 @@ final class QuorumCheck {
         members.stream()
             .flatMap(node -> addressesOf(node).filter(servers::contains).limit(1))
             .distinct()
-            .map(address -> isReady(address, slice.getPorts().getFirst().getPort(), client))
+            .map(address -> whyNotReady(address, slice.getPorts().getFirst().getPort(), client))
             .toList();
-    return new Quorum(
-        members.size(), (int) answers.stream().filter(CompletableFuture::join).count());
+    var failures = answers.stream().flatMap(answer -> answer.join().stream()).toList();
+    return new Quorum(members.size(), answers.size() - failures.size(), failures);
   }
 
   private static Stream<String> addressesOf(Node node) {
     return node.getStatus().getAddresses().stream().map(NodeAddress::getAddress);
   }
 
-  private static CompletableFuture<Boolean> isReady(
+  private static CompletableFuture<Optional<String>> whyNotReady(
       String address, int port, KubernetesClient client) {
     var http = client.getHttpClient();
     var url =
@@ -75,8 +77,13 @@ final class QuorumCheck {
                 .timeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .build(),
             String.class)
-        .thenApply(HttpResponse::isSuccessful)
-        .exceptionally(_ -> false)
-        .completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        .thenApply(
+            response ->
+                response.isSuccessful()
+                    ? Optional.<String>empty()
+                    : Optional.of(url + " answers " + response.code()))
+        .exceptionally(e -> Optional.of(url + ": " + ApiServerErrors.of(e)))
+        .completeOnTimeout(
+            Optional.of(url + " does not answer"), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -18,11 +18,10 @@ import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies the readiness of pods to their EndpointSlices. Usually the controller-manager does that
@@ -33,14 +32,16 @@ import org.slf4j.LoggerFactory;
  * the change.
  */
 final class EndpointReadiness {
-  private static final Logger LOG = LoggerFactory.getLogger(EndpointReadiness.class);
+
   private static final int CONCURRENT_REQUESTS = 16;
   private static final String OF_KUBERNETES =
       "endpointslice.kubernetes.io/managed-by=endpointslice-controller.k8s.io";
 
   private final KubernetesClient client;
+  private final Consumer<String> onFailure;
 
-  EndpointReadiness(KubernetesClient client) {
+  EndpointReadiness(KubernetesClient client, Consumer<String> onFailure) {
+    this.onFailure = onFailure;
     this.client = client;
   }
 
@@ -149,11 +150,11 @@ final class EndpointReadiness {
     return patch;
   }
 
-  private static <T> Optional<T> orLog(Supplier<T> request) {
+  private <T> Optional<T> orLog(Supplier<T> request) {
     try {
       return Optional.of(request.get());
     } catch (KubernetesClientException e) {
-      LOG.warn("endpoints are left to the controller-manager: {}", ApiServerErrors.of(e));
+      onFailure.accept("endpoints are left to the controller-manager: " + ApiServerErrors.of(e));
       return Optional.empty();
     }
   }

@@ -36,7 +36,8 @@ final class KubeletCheck {
       return false;
     } catch (IOException e) {
       if (!isSent) {
-        throw new UncheckedIOException(e);
+        throw new UncheckedIOException(
+            new IOException("%s, port %d: %s".formatted(ip, port, e.getMessage())));
       }
       return e instanceof SocketTimeoutException;
     }

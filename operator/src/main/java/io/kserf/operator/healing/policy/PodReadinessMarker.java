@@ -12,7 +12,6 @@ import io.kserf.healing.permission.PodConsent;
 import io.kserf.healing.permission.Pods;
 import io.kserf.operator.common.resources.PodMarks;
 import io.kserf.operator.common.resources.ResourceNames;
-import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
@@ -33,13 +32,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the {@code Ready} condition of a node's pods for {@link PodReadiness}, as Kubernetes
@@ -47,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * within ten seconds. Thread-safe.
  */
 public final class PodReadinessMarker {
-  private static final Logger LOG = LoggerFactory.getLogger(PodReadinessMarker.class);
+
   private static final Duration SLOW_POD = Duration.ofMillis(500);
   private static final int CONCURRENT_NAMESPACES = 16;
   private static final Duration READ_LIFETIME = Duration.ofMillis(500);
@@ -58,13 +56,19 @@ public final class PodReadinessMarker {
       new ConcurrentHashMap<>();
   private final KubernetesClient client;
   private final Predicate<String> isControlPlane;
+  private final EndpointReadiness endpoints;
   private final Clock clock;
 
   /**
    * @param isControlPlane whether the node of this name may run the leading controller-manager
+   * @param onEndpointFailure gets a line for the log if an EndpointSlice cannot be written
    */
   public PodReadinessMarker(
-      KubernetesClient client, Predicate<String> isControlPlane, Clock clock) {
+      KubernetesClient client,
+      Predicate<String> isControlPlane,
+      Consumer<String> onEndpointFailure,
+      Clock clock) {
+    endpoints = new EndpointReadiness(client, onEndpointFailure);
     this.client = client;
     this.isControlPlane = isControlPlane;
     this.clock = clock;
@@ -186,10 +190,6 @@ public final class PodReadinessMarker {
         EndpointReadiness.list(
             StreamingClient.of(client, DaemonSet.class, DAEMON_SET_FIELDS).inNamespace(namespace));
     if (services.isEmpty() || slices.isEmpty() || daemonSets.isEmpty()) {
-      LOG.warn(
-          "namespace {} has more than {} Services, endpoints or DaemonSets, so its pods are not marked",
-          namespace,
-          TenantLimits.ENDPOINTS);
       return Optional.empty();
     }
     return Optional.of(new Namespace(services.get(), slices.get(), daemonSets.get()));
@@ -197,8 +197,7 @@ public final class PodReadinessMarker {
 
   /** Removes the pods from the queue. */
   private void writeEndpoints(Queue<Pod> written, boolean ready) {
-    new EndpointReadiness(client)
-        .set(Stream.generate(written::poll).takeWhile(Objects::nonNull).toList(), ready);
+    endpoints.set(Stream.generate(written::poll).takeWhile(Objects::nonNull).toList(), ready);
   }
 
   private String patch(Pod pod, @Nullable String reason) {

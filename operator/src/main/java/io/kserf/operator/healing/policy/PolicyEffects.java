@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
+import io.kserf.healing.actions.policy.PolicyConditionLog;
 import io.kserf.healing.actions.policy.PolicyController;
 import io.kserf.healing.actions.policy.PolicyStatusFactory;
 import io.kserf.healing.actions.traffic.PodReadiness;
@@ -68,6 +69,7 @@ final class PolicyEffects implements PolicyController.Effects {
   private final FencePreflight fences;
   private final ConnectionResets resets;
   private final Canaries canaries;
+  private final PolicyConditionLog conditionLog;
   private final GrayFailureReporter grayFailures;
   private final AddressProber addressProber = new AddressProber();
   private final BackgroundValue<List<String>> drainedNodes;
@@ -108,6 +110,7 @@ final class PolicyEffects implements PolicyController.Effects {
             loop.permissions(),
             clock,
             loop.listenerFor("the preflight check of a fence"));
+    conditionLog = new PolicyConditionLog(loop.environment().log(), policy, clock);
     resets = shared.resets();
     canaries = new Canaries(client, clock, loop.listenerFor("maintaining the canary pods"));
     grayFailures = new GrayFailureReporter(policy, shared.events(), client);
@@ -286,7 +289,8 @@ final class PolicyEffects implements PolicyController.Effects {
       SerfHealingPolicy policy,
       PolicyController.Report report,
       Map<String, String> conditionProblems,
-      Consumer<SerfHealingPolicyStatus> writer) {
+      Consumer<SerfHealingPolicyStatus> statusWriter) {
+    var writer = statusWriter.andThen(conditionLog::update);
     var factory = new PolicyStatusFactory(policy, loop.clock().instant());
     if (report.problem().isPresent()) {
       grayFailures.close();
@@ -370,7 +374,10 @@ final class PolicyEffects implements PolicyController.Effects {
       return known;
     }
     var notifier =
-        new DrainAnnouncer(cluster, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
+        new DrainAnnouncer(
+            cluster,
+            RequestTimeout.withTimeout(client, RequestTimeout.LONGEST),
+            reason -> loop.thread().logFailure("announcing drained nodes", reason));
     return drainedNodes
         .get(
             List.of(known, drained, policy.getMetadata().getResourceVersion()),

@@ -260,7 +260,11 @@ public final class PolicyLoop implements VerdictSource {
               client,
               agents,
               leases,
-              new PodReadinessMarker(patientClient, this::isControlPlane, clock),
+              new PodReadinessMarker(
+                  patientClient,
+                  this::isControlPlane,
+                  reason -> thread.logFailure("writing EndpointSlices", reason),
+                  clock),
               new FenceExecutor(settings.agentImage()),
               events,
               new ConnectionResets(

@@ -1,8 +1,11 @@
 package io.kserf.operator.healing.policy;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.common.util.IncidentLog;
 import io.kserf.operator.common.util.IncidentLog.Topic;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.rpc.RpcException;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -74,9 +77,19 @@ final class PolicyThread implements Executor, AutoCloseable {
       return request.get();
     } catch (RuntimeException | Error e) {
       var reason = ApiServerErrors.of(e);
-      logFailure(title, reason);
+      if (ApiServerErrors.causes(e).stream().anyMatch(PolicyThread::isExpected)) {
+        logFailure(title, reason);
+      } else {
+        execute(() -> log.error(title, e));
+      }
       return onFailure.apply(reason);
     }
+  }
+
+  private static boolean isExpected(Throwable failure) {
+    return failure instanceof KubernetesClientException
+        || failure instanceof RpcException
+        || failure instanceof IOException;
   }
 
   /** See {@link IncidentLog#failure}. */

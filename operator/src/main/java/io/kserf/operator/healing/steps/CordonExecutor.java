@@ -6,9 +6,13 @@ import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.healing.actions.steps.StepRequest;
 import io.kserf.operator.common.util.Durations;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Cordons a node after the cluster was notified and had time to react. */
 final class CordonExecutor implements StepExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(CordonExecutor.class);
+
   /**
    * Until this long after the drain delay, the cluster is notified before the node is cordoned.
    * After that the node is cordoned without a new notification, because a notification that hangs
@@ -31,7 +35,7 @@ final class CordonExecutor implements StepExecutor {
     var notice = Durations.parse(request.healing().getSpec().announce().delay());
     var cordonAt = request.startTime().plus(notice);
     if (request.clock().instant().isBefore(cordonAt.plus(LONGEST_WAIT))) {
-      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client)
+      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client, LOG::warn)
           .sendDrain(request.node());
     }
     return request.clock().instant().isBefore(cordonAt)
@@ -49,7 +53,7 @@ final class CordonExecutor implements StepExecutor {
             .filter(node -> !NodeMarks.of(node).isDrained())
             .isPresent()) {
       // DrainAnnouncer.sendChanges misses a node that was announced but never cordoned.
-      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client)
+      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client, LOG::warn)
           .sendUndrain(request.node());
     }
     return outcome;

@@ -12,8 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 
 /**
  * Notifies the cluster of nodes that are cordoned, by this policy or by others, or are about to be:
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * pods again. Several policies of one cluster send each event once.
  */
 public final class DrainAnnouncer {
-  private static final Logger LOG = LoggerFactory.getLogger(DrainAnnouncer.class);
+
   private static final String DRAIN = "drain";
   private static final String UNDRAIN = "undrain";
 
@@ -33,8 +32,14 @@ public final class DrainAnnouncer {
 
   private final NamespacedClusterRef cluster;
   private final SerfEventClient eventClient;
+  private final Consumer<String> onFailure;
 
-  public DrainAnnouncer(NamespacedClusterRef cluster, KubernetesClient client) {
+  /**
+   * @param onFailure gets a line for the log if an event cannot be sent
+   */
+  public DrainAnnouncer(
+      NamespacedClusterRef cluster, KubernetesClient client, Consumer<String> onFailure) {
+    this.onFailure = onFailure;
     this.cluster = cluster;
     this.eventClient = new SerfEventClient(cluster, client);
   }
@@ -59,7 +64,9 @@ public final class DrainAnnouncer {
       eventClient.delete(resourceName(opposite, node));
       return true;
     } catch (KubernetesClientException e) {
-      LOG.warn("node {}: user event {} cannot be sent: {}", node, event, ApiServerErrors.of(e));
+      onFailure.accept(
+          "node %s: user event %s cannot be sent: %s"
+              .formatted(node, event, ApiServerErrors.of(e)));
       return false;
     }
   }

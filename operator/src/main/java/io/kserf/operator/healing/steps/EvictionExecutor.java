@@ -93,6 +93,7 @@ final class EvictionExecutor implements StepExecutor {
           : new StepOutcome.Running(
               "%d pods are still to be evicted".formatted(pods.size() - tried));
     }
+    Collections.sort(refusals); // An unchanged message is neither written nor logged again.
     return new StepOutcome.Retry(
         "%d pods cannot be evicted: %s"
             .formatted(refusals.size(), Listing.ofFirst(MAX_NAMES_LISTED, refusals, "; ")));

@@ -13,6 +13,7 @@ import io.kserf.healing.actions.steps.NodeMarks;
 import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.healing.actions.steps.StepRequest;
 import io.kserf.healing.permission.NodeExemption;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
@@ -22,12 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Executes the steps that change {@link NodeMarks}. Each step reads the node, and writes only if no
  * other client has written in between.
  */
 public final class NodeMarkExecutor implements StepExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMarkExecutor.class);
+
   private static final StepOutcome GONE =
       new StepOutcome.Completed(StepPhase.REVERTED, "the node is gone");
 
@@ -108,6 +113,12 @@ public final class NodeMarkExecutor implements StepExecutor {
         && node.getMetadata().getUid().equals(watched.getMetadata().getUid())) {
       var corrected = NodeMarks.of(node).correctedFor(healing, lastChangeOfTaints(node, now), now);
       UrgentRequests.send(() -> write(corrected, node));
+      if (!corrected.taints().equals(node.getSpec().getTaints())) {
+        LOG.info(
+            "SerfHealing {}: node {}: another client had overwritten the taints, so they were corrected",
+            ResourceNames.nameOf(healing),
+            ResourceNames.nameOf(node));
+      }
     }
   }
 

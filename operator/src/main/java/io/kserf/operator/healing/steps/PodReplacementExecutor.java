@@ -24,12 +24,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes a node's pods as {@link PodReplacement} decides. The step is executed again and
  * again until it is undone, because replacements become ready and further pods become due.
  */
 final class PodReplacementExecutor implements StepExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(PodReplacementExecutor.class);
+
   /**
    * A pod whose changes are refused for this long stays detached, so that its node is not tainted
    * forever.
@@ -101,7 +105,7 @@ final class PodReplacementExecutor implements StepExecutor {
             detached,
             pod -> {
               if (PodReplacement.isReplaced(pod, detached, workloads)) {
-                delete(pod);
+                deleteOld(pod);
               } else if (PodReplacement.worksAgain(pod, request)) {
                 reattach(pod, detached, workloads);
               }
@@ -189,7 +193,7 @@ final class PodReplacementExecutor implements StepExecutor {
             detached,
             pod -> {
               if (isNodeDeleted || PodReplacement.isReplaced(pod, detached, workloads)) {
-                delete(pod);
+                deleteOld(pod);
               } else {
                 reattach(pod, detached, workloads);
               }
@@ -231,6 +235,30 @@ final class PodReplacementExecutor implements StepExecutor {
       delete(replacement.get());
     }
     patch(pod, patch, PodRequests.pods(client));
+    log(
+        pod,
+        "was returned to its ReplicaSet"
+            + replacement
+                .map(
+                    it ->
+                        ", and its unready replacement "
+                            + ResourceNames.nameOf(it)
+                            + " was deleted")
+                .orElse(""));
+  }
+
+  private void deleteOld(Pod pod) {
+    delete(pod);
+    log(pod, "was deleted, because it is replaced or no longer needed");
+  }
+
+  private static void log(Pod pod, String change) {
+    LOG.info(
+        "SerfHealing {}: node {}: pod {} {}",
+        ResourceNames.annotation(pod, PodReplacement.HEALING_ANNOTATION),
+        pod.getSpec().getNodeName(),
+        ResourceNames.pathOf(pod),
+        change);
   }
 
   private static void patch(Pod pod, ObjectNode patch, StreamingClient<Pod> allPods) {

@@ -79,7 +79,7 @@ public final class PreflightCheck {
         throw new StepException(ApiServerErrors.of(e));
       }
       if (ApiServerErrors.isTransient(e)) {
-        throw e; // The check has neither passed nor failed.
+        throw new StepException("it could not be checked: " + ApiServerErrors.of(e));
       }
     }
   }

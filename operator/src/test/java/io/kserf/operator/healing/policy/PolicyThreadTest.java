@@ -3,6 +3,7 @@ package io.kserf.operator.healing.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.healing.RecordedLog;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ class PolicyThreadTest {
   @AutoClose private final PolicyThread thread = new PolicyThread(() -> now, log);
 
   private static String fail(String reason) {
-    throw new IllegalStateException(reason);
+    throw new KubernetesClientException(reason);
   }
 
   private String readLeases() throws Exception {
@@ -34,7 +35,7 @@ class PolicyThreadTest {
     assertThat(log.lines())
         .singleElement()
         .asString()
-        .contains("reading Leases has failed", "no answer");
+        .contains("reading Leases has failed: ", "no answer");
 
     now = now.plusSeconds(60);
     readLeases();

@@ -3,10 +3,8 @@ package io.kserf.operator.common.util;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -16,11 +14,11 @@ import org.slf4j.Logger;
  * thread-safe.
  *
  * <p>A control loop reports each abnormal state in every pass, and a line is written only when the
- * state is new. Each topic writes at most {@value #LINES_PER_MINUTE} lines per minute. One further
- * line counts the rest by their states.
+ * state is new. For each state, at most {@value #LINES_PER_MINUTE} lines are written per minute,
+ * and one further line for each topic counts the rest.
  */
 public final class IncidentLog {
-  static final int LINES_PER_MINUTE = 60;
+  private static final int LINES_PER_MINUTE = 30;
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final Logger logger;
@@ -30,10 +28,7 @@ public final class IncidentLog {
   private Map<Key, String> previousStates = new HashMap<>();
   private Map<Key, String> states = new HashMap<>();
 
-  /**
-   * Each topic has its own limit, so that thousands of nodes cannot hide the line about their
-   * storm.
-   */
+  /** What a line is about. */
   public enum Topic {
     CLUSTER("the cluster"),
     HEALTH("the health of nodes"),
@@ -54,7 +49,7 @@ public final class IncidentLog {
   /** The lines of one topic within one minute. */
   private static final class Window {
     final Instant start;
-    final List<String> written = new ArrayList<>();
+    final Map<String, Integer> written = new HashMap<>();
     final Map<String, Integer> omitted = new TreeMap<>();
 
     Window(Instant start) {
@@ -141,12 +136,12 @@ public final class IncidentLog {
   private boolean admit(Topic topic, String kind) {
     closeExpiredWindow(topic);
     var window = windows.computeIfAbsent(topic, _ -> new Window(clock.instant()));
-    boolean isRepeatedFailure = topic == Topic.FAILURE && window.written.contains(kind);
-    if (isRepeatedFailure || window.written.size() == LINES_PER_MINUTE) {
+    int limit = topic == Topic.FAILURE ? 1 : LINES_PER_MINUTE;
+    if (window.written.getOrDefault(kind, 0) == limit) {
       window.omitted.merge(kind, 1, Integer::sum);
       return false;
     }
-    window.written.add(kind);
+    window.written.merge(kind, 1, Integer::sum);
     return true;
   }
 

@@ -2,9 +2,9 @@ package io.kserf.healing.actions.fence;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.kserf.healing.evidence.Timings;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TenantLimits;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,6 @@ import java.util.stream.Stream;
  * node controller leave a dead node Ready.
  */
 public final class AbandonedLeases {
-  private static final Duration LONGEST_ELECTION = Duration.ofMinutes(5);
 
   private final String node;
   private final Instant failureTime;
@@ -95,7 +94,7 @@ public final class AbandonedLeases {
         && spec.getHolderIdentity() != null
         && !holderOf(lease).equals(ResourceNames.nameOf(lease))
         && spec.getLeaseDurationSeconds() != null
-        && spec.getLeaseDurationSeconds() <= LONGEST_ELECTION.toSeconds()
+        && spec.getLeaseDurationSeconds() <= Timings.LONGEST_ELECTION.toSeconds()
         && spec.getRenewTime() != null
         && spec.getRenewTime().toInstant().isBefore(failureTime);
   }

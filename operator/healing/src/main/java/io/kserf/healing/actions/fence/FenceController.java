@@ -203,7 +203,7 @@ public final class FenceController {
           outcome.pauseAfter(pass.timeInPhase()));
     }
     pass.status.hookEndTime(clock.instant());
-    pass.log("the hook beforeRelease has " + pass.status.hookMessage());
+    pass.logWhenSaved("the hook beforeRelease has " + pass.status.hookMessage());
     return pass.cancelJobsAndRepeat();
   }
 
@@ -226,7 +226,8 @@ public final class FenceController {
   }
 
   private Duration enterReleased() {
-    pass.log("the node has the taint out-of-service, and its pods and volumes are released");
+    pass.logWhenSaved(
+        "the node has the taint out-of-service, and its pods and volumes are released");
     pass.status.releaseTime(clock.instant());
     if (methods.haveTurnedOff()) {
       return enterTurningOn();

@@ -1,6 +1,7 @@
 package io.kserf.healing.actions.fence;
 
 import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
@@ -70,6 +71,18 @@ final class FenceMethods {
 
   Fence.Method method(int index) {
     return spec.fence().methods().get(index).method();
+  }
+
+  /** Names a method in the log. */
+  String titleOf(int index) {
+    var kind =
+        switch (method(index)) {
+          case Fence.Redfish _ -> "redfish";
+          case Fence.FenceAgent agent -> agent.name();
+          case HealingJob _ -> "job";
+          case HealingWebhook _ -> "webhook";
+        };
+    return "method %d (%s)".formatted(index + 1, kind);
   }
 
   Stream<Integer> all() {

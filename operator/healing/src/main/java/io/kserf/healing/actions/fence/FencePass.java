@@ -14,6 +14,7 @@ import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.healing.actions.steps.NodeMarks;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Action;
+import io.kserf.healing.permission.StepDelays;
 import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ResourceNames;
@@ -25,6 +26,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -52,6 +55,7 @@ final class FencePass {
   final SerfFenceStatusBuilder status;
 
   private final InstantSource clock;
+  private final List<String> unsavedLines = new ArrayList<>();
   private SerfFence fence;
 
   FencePass(SerfFence fence, Observation seen, FenceClient client, Environment environment) {
@@ -143,6 +147,7 @@ final class FencePass {
       if (failure.isPresent()) {
         return waitFor(WaitingFor.RELEASE, "the taint cannot be removed: " + failure.get());
       }
+      log("the taint out-of-service was removed");
     }
     cancelJobs();
     status.phase(Phase.DONE).phaseTime(clock.instant()).waitingFor(null).blocked(false);
@@ -189,9 +194,29 @@ final class FencePass {
     }
     var before = fence.statusOrEmpty();
     fence = client.writeStatus(fence, next);
+    unsavedLines.forEach(this::log);
+    unsavedLines.clear();
     if (!progressOf(next).equals(progressOf(before))) {
-      log("%s: %s".formatted(Enums.nameOf(Objects.requireNonNull(next.phase())), messageOf(next)));
+      logProgress(next);
     }
+  }
+
+  private void logProgress(SerfFenceStatus written) {
+    var state = Enums.nameOf(Objects.requireNonNull(written.phase()));
+    var message = messageOf(written);
+    var what = written.waitingFor();
+    if (what != null) {
+      state += " (waiting for " + Enums.nameOf(what) + ")";
+    }
+    if (what != WaitingFor.USER) {
+      message = message.replace(howToConfirm(), "");
+    }
+    var verdict = client.verdict();
+    if (what == WaitingFor.DELAY && verdict.isPresent()) {
+      message +=
+          StepDelays.describeRestart(verdict.get(), Durations.parse(spec.after()), clock.instant());
+    }
+    log(state + ": " + message);
   }
 
   /** Numbers are left out, because those in the message of a storm change all the time. */
@@ -201,6 +226,13 @@ final class FencePass {
 
   private static String messageOf(SerfFenceStatus status) {
     return status.condition(Conditions.READY).map(Condition::message).orElse("");
+  }
+
+  /**
+   * Logs a line with the next write of the status. If that fails, the next pass has the line again.
+   */
+  void logWhenSaved(String line) {
+    unsavedLines.add(line);
   }
 
   void log(String line) {
@@ -220,6 +252,9 @@ final class FencePass {
     boolean mayRunHook =
         fence.statusOrEmpty().phase() == Phase.OFF && spec.fence().beforeRelease() != null;
     boolean mayHaveJobs = spec.fence().runsJobs() && (methods.areRunning() || mayRunHook);
+    if (methods.areRunning()) {
+      logWhenSaved("the unfinished attempts of its methods were cancelled");
+    }
     methods.cancelAll();
     if (mayHaveJobs) {
       client.cancelJobs(request("", clock.instant(), () -> false));

@@ -73,11 +73,13 @@ final class MethodRequests {
     boolean isSent = send(index, action).isSent();
     if (action == PowerAction.TURN_OFF && !isSent) {
       methods.withdrawRequest(index);
-      pass.log("the request to turn the machine off was not sent to method " + (index + 1));
+      pass.log("the request to turn the machine off was not sent to " + methods.titleOf(index));
     } else if (action == PowerAction.TURN_OFF) {
-      pass.log("method %d was asked to turn the machine off: %s".formatted(index + 1, evidence));
+      pass.log(
+          "an attempt to turn the machine off has started with %s: %s"
+              .formatted(methods.titleOf(index), evidence));
     } else if (action == PowerAction.TURN_ON && isSent) {
-      pass.log("method %d was asked to turn the machine on".formatted(index + 1));
+      pass.log("an attempt to turn the machine on has started with " + methods.titleOf(index));
     }
   }
 
@@ -104,7 +106,7 @@ final class MethodRequests {
     methods.record(index, result, verified);
     if (methods.state(index).message() instanceof String message
         && !message.equals(before.message())) {
-      pass.log("method %d: %s".formatted(index + 1, message));
+      pass.logWhenSaved(methods.titleOf(index) + ": " + message);
     }
     // A Job acts by itself, so it is stopped as soon as the gate closes.
     if (result.kind() == PowerResult.Kind.RUNNING

@@ -239,10 +239,10 @@ final class TurnOff {
         .bootID(ClusterNode.bootId(pass.node()));
     pass.status.failureTime(awaySince.orElse(pass.spec.startTime()));
     pass.setFinalizer(true);
-    pass.log(
+    pass.logWhenSaved(
         provenBy == null
             ? "a user has confirmed that the machine is off"
-            : "method %d reports that the machine is off".formatted(provenBy + 1));
+            : methods.titleOf(provenBy) + " reports that the machine is off");
     return pass.cancelJobsAndRepeat();
   }
 

@@ -22,6 +22,7 @@ import io.kserf.healing.permission.Action;
 import io.kserf.healing.permission.BlockHistory;
 import io.kserf.healing.permission.HealingBudget;
 import io.kserf.healing.permission.HealingKey;
+import io.kserf.healing.permission.HoldReason;
 import io.kserf.healing.permission.Permission;
 import io.kserf.healing.permission.Permission.DryRun;
 import io.kserf.healing.permission.Permission.Held;
@@ -186,17 +187,8 @@ public final class PolicyController {
   Report run(SerfHealingPolicy policy, DiffableMap<Node> nodes, List<SerfHealing> watched) {
     var problem = effects.prepare(policy);
     var report = new Report(policy, problem, Optional.empty());
-    if (problem.isPresent() && !problem.get().isPermanent() && report.coversNodes()) {
+    if (problem.isPresent() && !problem.get().isPermanent()) {
       return report;
-    }
-    if (problem.isPresent()) {
-      log.report(
-          Topic.CLUSTER,
-          "problem",
-          problem.get().reason(),
-          "no node is healed: " + problem.get().message());
-    } else {
-      log.resolve(Topic.CLUSTER, "problem", "corrected", "the policy can be applied again");
     }
     Optional<Result> result = Optional.empty();
     Collection<NodeHealth> selected = List.of();
@@ -208,10 +200,10 @@ public final class PolicyController {
       // back.
       result = Optional.of(apply(observing(policy), nodes, watched));
     }
-    if (leads() && report.coversNodes()) {
+    if (leads()) {
       effects.updateResets(policy, selected, nodes.values());
     }
-    log.endPass();
+
     return new Report(policy, problem, result);
   }
 
@@ -254,7 +246,7 @@ public final class PolicyController {
     var budget = new HealingBudget(policy, findings.byName().size(), findings.examined(), all, now);
     deleteExpired(policy, watched, budget, now);
     var permission = permissions.permit(new Action.HealAnyNode(budget));
-    logPermission(permission, budget);
+    logPermission(permission, budget, !active.isEmpty());
     var verdicts = new HashMap<HealingKey, Diagnosed>();
     var waiting = new LinkedHashMap<NodeHealth, Optional<Held>>();
     for (var health : relevant) {
@@ -291,6 +283,7 @@ public final class PolicyController {
     if (waiting.isEmpty() && created.isEmpty()) {
       refusal = Optional.empty();
     }
+    log.endPass();
     return new Result(
         findings,
         drained,
@@ -324,7 +317,13 @@ public final class PolicyController {
         podReadiness.skippedOn(node.name()));
   }
 
-  private void logPermission(Permission permission, HealingBudget budget) {
+  private void logPermission(Permission permission, HealingBudget budget, boolean hasHealings) {
+    if (hasHealings
+        && leads()
+        && permissions.permit(new Action.SendRequest()) instanceof Held held) {
+      log.report(
+          Topic.CLUSTER, "leadership", "leadership", "all steps are held: " + held.message());
+    }
     if (permission instanceof Held held) {
       var reason = Enums.nameOf(held.reason());
       log.report(
@@ -334,15 +333,16 @@ public final class PolicyController {
           "all healings are held (%s): %s".formatted(reason, held.message()));
     } else {
       log.resolve(
-          Topic.CLUSTER,
-          "healing",
-          "allowed",
-          "healings are allowed again: %s. The delays of steps that cannot be undone start again, %d s later if there was a storm"
-              .formatted(budget.summary(), Timings.STORM_COOLDOWN.toSeconds()));
+          Topic.CLUSTER, "healing", "allowed", "healings are allowed again: " + budget.summary());
     }
   }
 
   private void logHeld(NodeHealth node, Held held) {
+    // Every healing waits some milliseconds for the first read of its node's Lease.
+    if (held.reason() == HoldReason.OUTDATED_EVIDENCE
+        && !node.isAwayFor(Timings.EVIDENCE_LIFETIME, clock.instant())) {
+      return;
+    }
     var reason = Enums.nameOf(held.reason());
     log.report(
         Topic.HELD,

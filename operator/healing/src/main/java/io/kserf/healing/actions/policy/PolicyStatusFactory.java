@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class PolicyStatusFactory {
   private static final String HEALING_ALLOWED = "HealingAllowed";
   private static final String STORM_ACTIVE = "StormActive";
-  private static final String STEPS_READY = "StepsReady";
+  static final String STEPS_READY = "StepsReady";
   private static final String REPORTING_READY = "ReportingReady";
   private static final String FENCING_READY = "FencingReady";
   private static final String GRAY_FAILURE = "GrayFailure";
@@ -274,7 +274,7 @@ public final class PolicyStatusFactory {
       return Optional.of(
           Problem.temporary(
               "InsufficientData",
-              "the Leases of the suspect nodes cannot be read: see the operator's log"));
+              "the Leases of the suspect nodes cannot be read in time: check the API server and the operator's log"));
     }
     if (result.refusal().isPresent()) {
       return Optional.of(

@@ -58,6 +58,7 @@ public final class HealingController {
   private final Permissions permissions;
   private final InstantSource clock;
   private final boolean hasCapacity;
+  private final SerfHealingStatus statusAtStart;
 
   /** The healing as it was last written. */
   private SerfHealing healing;
@@ -72,6 +73,7 @@ public final class HealingController {
     this.hasCapacity = hasCapacity;
     permissions = environment.permissions();
     clock = environment.clock();
+    statusAtStart = healing.statusOrEmpty();
     verdict = client.verdicts().of(healing);
   }
 
@@ -288,7 +290,8 @@ public final class HealingController {
     if (!status.equals(healing.getStatus())) {
       var before = healing.statusOrEmpty();
       healing = client.writeStatus(healing, status);
-      new HealingLog(environment.log(), healing, verdict).logChangesSince(before);
+      new HealingLog(environment.log(), healing, verdict, clock.instant())
+          .logChangesSince(before, statusAtStart);
     }
   }
 

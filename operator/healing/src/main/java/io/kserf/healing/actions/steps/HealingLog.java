@@ -5,11 +5,13 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.permission.StepDelays;
 import io.kserf.healing.permission.Verdict;
 import io.kserf.healing.permission.Verdict.Diagnosed;
 import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Enums;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -20,11 +22,15 @@ import org.slf4j.Logger;
  *
  * @param healing with the status that has just been written
  */
-record HealingLog(Logger log, SerfHealing healing, Verdict verdict) {
+record HealingLog(Logger log, SerfHealing healing, Verdict verdict, Instant now) {
   /** The reasons of the condition Ready that only repeat the state of a step. */
   private static final Set<String> IN_PROGRESS = Set.of("Running", "Undoing");
 
-  void logChangesSince(SerfHealingStatus before) {
+  /**
+   * @param atStart the status before this pass. A healing that yields to another starts and
+   *     withdraws a step in each pass
+   */
+  void logChangesSince(SerfHealingStatus before, SerfHealingStatus atStart) {
     var after = healing.getStatus();
     for (int i = 0; i < after.steps().size(); i++) {
       var step = healing.getSpec().steps().get(i);
@@ -36,7 +42,8 @@ record HealingLog(Logger log, SerfHealing healing, Verdict verdict) {
     var ready = after.condition(Conditions.READY).orElse(null);
     if (ready == null
         || IN_PROGRESS.contains(ready.reason())
-        || waitOf(after).equals(waitOf(before))) {
+        || waitOf(after).equals(waitOf(before))
+        || waitOf(after).equals(waitOf(atStart))) {
       return;
     }
     if (after.currentStep() == null || ready.reason().equals("Recovering")) {
@@ -47,8 +54,21 @@ record HealingLog(Logger log, SerfHealing healing, Verdict verdict) {
           subject(),
           after.currentStep(),
           ready.reason(),
-          ready.message());
+          ready.reason().equals("Waiting") ? ready.message() + describeRestart() : ready.message());
     }
+  }
+
+  private String describeRestart() {
+    var steps = healing.getSpec().steps();
+    int index =
+        (int)
+            healing.getStatus().steps().stream()
+                .takeWhile(step -> !StepSequence.isToBeDone(step))
+                .count();
+    if (verdict instanceof Diagnosed diagnosed && StepDelays.isHarmful(steps.get(index))) {
+      return StepDelays.describeRestart(diagnosed, StepDelays.of(steps, index), now);
+    }
+    return "";
   }
 
   /**
@@ -64,8 +84,10 @@ record HealingLog(Logger log, SerfHealing healing, Verdict verdict) {
 
   private void logStep(HealingStep step, StepStatus before, StepStatus after) {
     var detail = Objects.toString(after.message(), "");
-    // A SerfFence logs its own progress.
-    boolean hasNews = !detail.isEmpty() && !detail.equals(before.message()) && step.fence() == null;
+    if (step.fence() != null && !healing.isDryRun()) {
+      return; // A SerfFence logs its own progress.
+    }
+    boolean hasNews = !detail.isEmpty() && !detail.equals(before.message());
     boolean hasEnded =
         after.phase() != before.phase()
             && after.phase() != StepPhase.PENDING

@@ -9,9 +9,9 @@ import io.kserf.api.v1alpha1.healing.HealingStep.NodeTaint;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.NodeExemption;
 import io.kserf.operator.common.util.Digest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,18 +41,6 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
           "node.kubernetes.io/out-of-service", "nodeshutdown", Toleration.Effect.NO_EXECUTE);
 
   private static final HealingStep RELEASE = HealingStep.of(OUT_OF_SERVICE);
-
-  /**
-   * Some tools write back a node's whole list of taints without an optimistic lock. So a taint that
-   * changes this soon after the healing's own write was overwritten by mistake, whereas a later
-   * change is deliberate.
-   */
-  private static final Duration OVERWRITE_WINDOW = Duration.ofSeconds(5);
-
-  /**
-   * How late an overwritten taint is still restored, if the API server or this operator is slow.
-   */
-  private static final Duration RESTORE_WINDOW = Duration.ofMinutes(1);
 
   /**
    * The result of an attempt at a step.
@@ -156,9 +144,9 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
       if (taintOf(step).isPresent()
           && (isOverwritten || isBack)
           && progress.get(i).operationStartTime() instanceof Instant writtenAt
-          && now.isBefore(writtenAt.plus(RESTORE_WINDOW))
+          && now.isBefore(writtenAt.plus(Timings.RESTORE_WINDOW))
           && (taintsWrittenAt == null
-              || taintsWrittenAt.isBefore(writtenAt.plus(OVERWRITE_WINDOW)))) {
+              || taintsWrittenAt.isBefore(writtenAt.plus(Timings.OVERWRITE_WINDOW)))) {
         marks = marks.withMark(step, isOverwritten);
       }
     }

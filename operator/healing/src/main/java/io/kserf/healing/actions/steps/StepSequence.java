@@ -192,10 +192,16 @@ public final class StepSequence {
   }
 
   private Decision advance(int index, Diagnosed verdict) {
+    var permission = permissions.permit(new Action.RunStep(healing, index, verdict));
+    // The fence is repeated once the node is down again, so no step is given up before that.
+    if (permission instanceof Held held
+        && (held.reason() == HoldReason.NOT_DOWN || held.reason().isBlock())) {
+      return hold(held, index, verdict);
+    }
     if (followsFailedFence(index)) {
       return skip(index, StepPhase.FAILED, "skipped, because the fence has not released the node");
     }
-    return switch (permissions.permit(new Action.RunStep(healing, index, verdict))) {
+    return switch (permission) {
       case Allowed _ -> execute(index, verdict);
       case DryRun _ -> skip(index, StepPhase.DRY_RUN, null);
       case Held held -> hold(held, index, verdict);

@@ -51,6 +51,12 @@ public final class NodeConditions {
   /** A write is not repeated for this long, because it was refused or the watch is late. */
   public static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
 
+  /**
+   * The reason and the message of SerfDegraded may change with every probe, so its writes are
+   * spaced by this time.
+   */
+  private static final Duration DEGRADED_INTERVAL = Duration.ofSeconds(5);
+
   /** SerfDegraded outlasts its diagnosis by this time, in which a new operator can confirm it. */
   private static final Duration REMOVAL_DELAY = Duration.ofSeconds(15);
 
@@ -59,7 +65,7 @@ public final class NodeConditions {
   private final IncidentLog log;
   private final InstantSource clock;
 
-  /** The last write of each condition that is outdated. */
+  /** The last write of each condition that is outdated, or may soon change again. */
   private final Map<Key, Write> writes = new HashMap<>();
 
   /** When each node that has or needs SerfDegraded was last degraded, or could not be diagnosed. */
@@ -110,7 +116,17 @@ public final class NodeConditions {
    * @param endedAt null while the write is in progress
    */
   private record Write(
-      ReportedCondition value, @Nullable Instant endedAt, Optional<String> problem) {}
+      ReportedCondition value, @Nullable Instant endedAt, Optional<String> problem) {
+    boolean delays(ReportedCondition next, Instant now) {
+      if (endedAt == null) {
+        return true;
+      }
+      if (value.type().equals(DEGRADED)) {
+        return Instants.isWithin(endedAt, DEGRADED_INTERVAL, now);
+      }
+      return value.isLike(next) && Instants.isWithin(endedAt, REPEAT_INTERVAL, now);
+    }
+  }
 
   public NodeConditions(
       Writer writer, Permissions permissions, IncidentLog log, InstantSource clock) {
@@ -143,8 +159,13 @@ public final class NodeConditions {
     }
     writes
         .entrySet()
-        .removeIf(it -> !outdated.contains(it.getKey()) && it.getValue().endedAt() != null);
+        .removeIf(it -> !needsLastWrite(it.getKey()) && it.getValue().endedAt() != null);
     return !outdated.isEmpty() || !lastDegraded.isEmpty();
+  }
+
+  private boolean needsLastWrite(Key key) {
+    return outdated.contains(key)
+        || (key.type().equals(DEGRADED) && lastDegraded.containsKey(key.node()));
   }
 
   /** If policies differ, one that finds the node down prevails, and otherwise the first. */
@@ -244,13 +265,10 @@ public final class NodeConditions {
     var key = new Key(ResourceNames.nameOf(node), value.type());
     outdated.add(key);
     var last = writes.get(key);
-    boolean isRepeat = last != null && last.value().isLike(value);
-    if (last != null
-        && (last.endedAt() == null
-            || (isRepeat && Instants.isWithin(last.endedAt(), REPEAT_INTERVAL, clock.instant())))) {
+    if (last != null && last.delays(value, clock.instant())) {
       return;
     }
-    if (!isRepeat) {
+    if (last == null || !last.value().isLike(value)) {
       logChange(key.node(), ReportedCondition.of(node, value.type()), value);
     }
     writes.put(key, new Write(value, null, last == null ? Optional.empty() : last.problem()));
@@ -264,7 +282,7 @@ public final class NodeConditions {
     }
   }
 
-  /** Adding the condition to a healthy node, or removing it, is no news. */
+  /** Adding the condition to a node that is alive, or removing it, is no news. */
   private void logChange(String node, ReportedCondition before, ReportedCondition after) {
     if (before.isLike(after) || (isNormal(before) && isNormal(after))) {
       return;
@@ -279,7 +297,7 @@ public final class NodeConditions {
   }
 
   private static boolean isNormal(ReportedCondition value) {
-    return value.isAbsent() || value.isLike(MEMBER_ALIVE);
+    return value.isAbsent() || value.isLike(MEMBER_ALIVE) || value.isLike(AGENT_DOWN);
   }
 
   /** Why conditions could not be written at the last attempt, by node. */

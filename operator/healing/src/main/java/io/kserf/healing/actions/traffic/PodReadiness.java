@@ -142,7 +142,7 @@ public final class PodReadiness {
       if (nodes.get(node.name()) instanceof State state) {
         // Nodes that are containers, as in kind, keep their boot ID when they restart.
         state.mayHaveStopped |=
-            isGivenUp(node) || !ClusterNode.bootId(node.node()).equals(state.bootId);
+            isWrittenOffByKubernetes(node) || !ClusterNode.bootId(node.node()).equals(state.bootId);
         if (!state.isWriting) {
           update(policy, node, state, lostNodes);
         }
@@ -158,7 +158,8 @@ public final class PodReadiness {
           Topic.HELD,
           "pods of " + node.name(),
           Enums.nameOf(held.reason()),
-          "node %s: its pods are not marked: %s".formatted(node.name(), held.message()));
+          "node %s: its pods, connections and conditions are left alone: %s"
+              .formatted(node.name(), held.message()));
     }
   }
 
@@ -187,19 +188,22 @@ public final class PodReadiness {
           logChange(
               node,
               "left to the kubelet",
-              "its pods may have stopped, so its kubelet decides when they are ready");
+              "it has rebooted, or was not Ready or out of service, so its kubelet decides when its pods are ready");
         }
       } else if (hasOnlySpareMarks(state) && !state.mayHaveStopped) {
         write(node, state, Scope.STILL_SPARE, lost);
       }
     } else if (permission instanceof DryRun) {
       if (!state.isReported) {
-        logChange(node, "dry run", "in mode Enforce, its spare pods would be marked not ready");
+        logChange(
+            node,
+            "dry run",
+            "its spare pods would be marked not ready, but the policy only observes");
       }
       state.isReported = true;
     } else if (permissions.allows(new Action.MarkOtherPods(policy, node))) {
       write(node, state, Scope.ALL, lost);
-    } else if (!isGivenUp(node) && (state.written != Scope.ALL || isBack)) {
+    } else if (!isWrittenOffByKubernetes(node) && (state.written != Scope.ALL || isBack)) {
       write(node, state, Scope.SPARE, lost);
     }
   }
@@ -209,7 +213,7 @@ public final class PodReadiness {
    * and out of service. Such a pod is not made ready again, even if it becomes the last endpoint of
    * its Service.
    */
-  private static boolean isGivenUp(NodeHealth node) {
+  private static boolean isWrittenOffByKubernetes(NodeHealth node) {
     return !ClusterNode.isReady(node.node())
         || (node.awaySince().isPresent() && NodeMarks.of(node.node()).isOutOfService());
   }
@@ -246,6 +250,14 @@ public final class PodReadiness {
       log.failure(
           "changing the readiness of pods",
           "node %s: %s".formatted(node.name(), result.problems().getFirst()));
+      int written = changes.toMark().size() + changes.toRelease().size() - result.problems().size();
+      if (written > 0) {
+        logChange(
+            node,
+            "some pods changed",
+            "the readiness of %d pods was changed, but that of %d others was not"
+                .formatted(written, result.problems().size()));
+      }
       return;
     }
     state.isReported = true;

@@ -181,10 +181,10 @@ class FenceControllerTest {
             "n1-fence-1",
             "n1",
             "{methods: [%s], allowControlPlane: true}".formatted(FenceWorld.REDFISH));
-    world.quorum = Optional.of(new Quorum(3, 1));
+    world.quorum = Optional.of(new Quorum(3, 1, List.of()));
     runFor(missingFor);
     assertThat(world.status().waitingFor()).isEqualTo(waitingFor);
-    world.quorum = Optional.of(new Quorum(3, 2));
+    world.quorum = Optional.of(new Quorum(3, 2, List.of()));
     runFor(heldAfterwards);
     assertThat(changes()).isEmpty();
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.healing.permission.NodeExemption;
+import io.kserf.operator.common.resources.Problem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -57,6 +59,7 @@ class PolicyLogTest {
             "node n2 is Healthy",
             "healings are allowed again",
             "node n1: step evict is held (Waiting)",
+            "so 50 s are left",
             "node n1: step evict is Done",
             "node n1 is Healthy",
             "node n1: step cordon is Reverted",
@@ -83,7 +86,7 @@ class PolicyLogTest {
 
     assertThat(log())
         .contains(
-            "node n1: its pods are not marked: paused by the annotation",
+            "node n1: its pods, connections and conditions are left alone: paused by the annotation",
             "node n1: its healing is held (Paused)");
   }
 
@@ -123,6 +126,36 @@ class PolicyLogTest {
     assertThat(log())
         .containsOnlyOnce("all healings are held (Storm): 2000 of 5000")
         .contains(
-            "further lines about held actions were left out in the last minute (Storm: 1940)");
+            "further lines about held actions were left out in the last minute (Storm: 1970)",
+            "is NodeDown");
+  }
+
+  @Test
+  void aProblemOfThePolicyIsLoggedOnceIfItLasts() {
+    var conditions = new PolicyConditionLog(world.log, world.policy, () -> world.now);
+    var status =
+        new PolicyStatusFactory(world.policy, world.now)
+            .notReady(Problem.temporary("Connecting", "no agent answers"));
+    conditions.update(status);
+    assertThat(world.log.lines()).isEmpty();
+
+    world.runFor(60);
+    conditions.update(status);
+    conditions.update(status);
+    assertThat(world.log.lines())
+        .containsExactly("SerfHealingPolicy heal: Ready is False (Connecting): no agent answers");
+  }
+
+  @Test
+  void slowReadsOfLeasesAreLogged() {
+    world.lose("n1");
+    world.runFor(1);
+    world.tick = Duration.ofSeconds(3);
+    world.runFor(9);
+    world.tick = Duration.ofMillis(500);
+    world.runFor(3);
+
+    assertThat(log())
+        .containsSubsequence("fails or takes over 2 s", "the reads of Leases no longer hold");
   }
 }

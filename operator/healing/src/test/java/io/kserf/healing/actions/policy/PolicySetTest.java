@@ -458,6 +458,7 @@ class PolicySetTest {
     }
     world.runFor(10);
     assertThat(world.attempts).containsExactly(CORDON);
+    assertThat(world.log.lines().toString()).containsOnlyOnce("is held (ControlPlane)");
     world.restore("n1");
     assertAfter(5, "EXECUTE cordon n2");
   }

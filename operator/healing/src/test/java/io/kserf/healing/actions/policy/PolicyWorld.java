@@ -64,7 +64,6 @@ import java.util.stream.Stream;
 final class PolicyWorld
     implements PolicySet.Effects, PolicyController.Effects, HealingClient, Leadership {
   private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
-  private static final Duration TICK = Duration.ofMillis(500);
 
   final SerfHealingPolicy policy;
   final FakePodNetwork podNetwork;
@@ -99,6 +98,7 @@ final class PolicyWorld
   Optional<String> nodeOfOtherLeader = Optional.empty();
   Optional<Problem> problem = Optional.empty();
   Instant now = START;
+  Duration tick = Duration.ofMillis(500);
   PolicySet.Pass pass = PolicySet.Pass.NONE;
 
   private PolicySet policies = new PolicySet(this, this, () -> now, log);
@@ -196,7 +196,7 @@ final class PolicyWorld
   /** Each request is answered one tick later. */
   void runFor(int seconds) {
     reports = AgentReports.of(nodes.keySet().stream().map(this::reportOf).toList());
-    for (var end = now.plusSeconds(seconds); now.isBefore(end); now = now.plus(TICK)) {
+    for (var end = now.plusSeconds(seconds); now.isBefore(end); now = now.plus(tick)) {
       if (now.toEpochMilli() % 10_000 == 0) {
         nodes.keySet().stream().filter(it -> !silentKubelets.contains(it)).forEach(this::renew);
       }

@@ -291,6 +291,21 @@ class StepSequenceTest {
   }
 
   @Test
+  void aStepIsNotGivenUpBecauseOfTheFenceOfAnEarlierAbsence() {
+    use(FENCE);
+    outcomes.add(StepOutcome.completed(StepPhase.FAILED));
+    run(downSince(START));
+    now = START.plusSeconds(100);
+    outcomes.add(new StepOutcome.Retry("refused"));
+    run(diagnosed(Healings.alive("n1", START)));
+    run(diagnosed(Healings.lost("n1", Diagnosis.UNREACHABLE, now)));
+    now = START.plusSeconds(140);
+
+    assertThat(run(downSince(START.plusSeconds(101))))
+        .containsExactly("EXECUTE fence", "EXECUTE event lost");
+  }
+
+  @Test
   void aFenceIsDueAgainInTheNextAbsenceAndStartsNoCooldown() {
     use(FENCE);
     run(downSince(START));
