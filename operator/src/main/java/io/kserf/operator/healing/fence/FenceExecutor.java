@@ -114,6 +114,9 @@ public final class FenceExecutor {
         throw e;
       }
       return PowerResult.of(PowerResult.Kind.RUNNING, ApiServerErrors.of(e), true);
+    } catch (WebhookExecutor.NotSentException e) {
+      // FAILED would also withdraw an earlier request that the receiver has answered with 202.
+      return PowerResult.of(PowerResult.Kind.REFUSED, String.valueOf(e.getMessage()), false);
     } catch (StepException e) {
       return PowerResult.of(PowerResult.Kind.FAILED, String.valueOf(e.getMessage()), true);
     }

@@ -37,6 +37,13 @@ public final class WebhookExecutor {
   private final HttpClients httpClients;
   private final KubernetesClient client;
 
+  /** This call has sent nothing. An earlier call may have sent the same event. */
+  public static final class NotSentException extends StepException {
+    private NotSentException(String message) {
+      super(message);
+    }
+  }
+
   public WebhookExecutor(HealingWebhook webhook, HttpClients httpClients, KubernetesClient client) {
     this.webhook = webhook;
     this.httpClients = httpClients;
@@ -46,16 +53,23 @@ public final class WebhookExecutor {
   /**
    * @param type of the CloudEvent
    * @return {@link StepOutcome.Retry} if the receiver is still working on the event
-   * @throws StepException if the request has failed
+   * @throws NotSentException if the URL or the Secret is unusable
+   * @throws StepException if the request has failed, and may have reached the receiver
    */
   public StepOutcome send(String type, HookRequest request) {
-    var secret = check(request);
+    WebhookSecret secret;
+    HttpClient http;
+    try {
+      secret = check(request);
+      http = httpClients.trusting(secret.authorities());
+    } catch (StepException e) {
+      throw new NotSentException(String.valueOf(e.getMessage()));
+    }
     if (!request.mayAct().getAsBoolean()) {
       return StepRequest.OUTDATED;
     }
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
-    return post(
-        httpClients.trusting(secret.authorities()), httpRequest(request.key(), body, secret.key()));
+    return post(http, httpRequest(request.key(), body, secret.key()));
   }
 
   /** Checks the webhook's URL and returns its Secret. */
