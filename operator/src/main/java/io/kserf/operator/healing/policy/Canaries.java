@@ -40,8 +40,8 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 final class Canaries {
-  private static final String NAME = "kserf-canary";
-  private static final String NAME_LABEL = "app.kubernetes.io/name";
+  static final String NAME = "kserf-canary";
+  static final String NAME_LABEL = "app.kubernetes.io/name";
   private static final Duration APPLY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LIST_INTERVAL = Duration.ofSeconds(5);
 

@@ -232,6 +232,7 @@ public final class PolicyLoop implements VerdictSource {
     final InformerEventSource<SerfHealing, SerfHealingPolicy> healings;
     final NodeLeaseWatch leases;
     private final ControllerEventSource<SerfHealingPolicy> policies;
+    private final CanaryCleanup canaryCleanup;
     private final PolicySet policySet = new PolicySet(this, leadership, clock, LOG);
     private final NodeConditionWriter conditions;
     private final PolicyEffects.Shared shared;
@@ -253,6 +254,12 @@ public final class PolicyLoop implements VerdictSource {
       var patientClient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
       leases = new NodeLeaseWatch(client, policySet.leases(), thread);
       conditions = new NodeConditionWriter(patientClient, clock);
+      canaryCleanup =
+          new CanaryCleanup(
+              client,
+              settings.namespaces(),
+              clock,
+              listenerFor("deleting the canaries of a moved policy"));
       var events = new HealingEventRecorder(settings.instance());
       shared =
           new PolicyEffects.Shared(
@@ -342,6 +349,7 @@ public final class PolicyLoop implements VerdictSource {
       if (leads) {
         watchedPolicies.stream().map(ResourceID::fromResource).forEach(this::reconcile);
         shared.resets().startRounds(watchedPolicies);
+        canaryCleanup.startIfDue(watchedPolicies);
       }
     }
 
