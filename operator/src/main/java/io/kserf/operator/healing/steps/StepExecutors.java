@@ -32,12 +32,15 @@ public final class StepExecutors {
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
         () -> {
+          var executor = executorOf(request, client);
+          // NodeMarkExecutor makes both of the following checks itself.
+          if (executor instanceof NodeMarkExecutor) {
+            return executor.execute(request);
+          }
           if (NodeMarkExecutor.readNode(request, client).isEmpty()) {
             return new StepOutcome.Postponed("the node is gone");
           }
-          return request.isOutdated()
-              ? StepRequest.OUTDATED
-              : executorOf(request, client).execute(request);
+          return request.isOutdated() ? StepRequest.OUTDATED : executor.execute(request);
         });
   }
 
