@@ -39,8 +39,8 @@ public final class PermissionCheck {
   }
 
   /**
-   * The permissions that a policy needs and the operator lacks, one line each. Mode Observe writes
-   * only SerfHealings.
+   * The permissions that a policy needs and the operator lacks, one line each. The permissions for
+   * resetConnections and grayFailures are also needed in mode Observe.
    */
   public List<String> missingForHealing(SerfHealingPolicySpec policy) {
     var rules = new LinkedHashSet<>(RbacRules.healingRecords());
