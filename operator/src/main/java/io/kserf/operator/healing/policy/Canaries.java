@@ -1,16 +1,11 @@
 package io.kserf.operator.healing.policy;
 
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
@@ -20,6 +15,7 @@ import io.kserf.connections.sync.WatchedNode;
 import io.kserf.healing.evidence.Canary;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Digest;
+import io.kserf.operator.healing.policy.connections.AuxiliaryDaemonSet;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.BackgroundValue;
 import io.kserf.operator.kubernetes.ContainerPorts;
@@ -198,19 +194,11 @@ final class Canaries {
     return NAME + "-" + Digest.of(ResourceNames.nameOf(policy)).substring(0, 8);
   }
 
-  /**
-   * The canaries have the agents' image and placement, but not their priority, with which they
-   * would preempt other pods.
-   */
   private static DaemonSet daemonSet(SerfHealingPolicy policy, PodSpec agents) {
     var labels = Map.of(NAME_LABEL, NAME, ResourceNames.INSTANCE_LABEL, nameOf(policy));
     var agent = agents.getContainers().getFirst();
     var container =
-        new ContainerBuilder()
-            .withName(CanaryMain.COMMAND)
-            .withImage(agent.getImage())
-            .withCommand(agent.getCommand())
-            .withArgs(CanaryMain.COMMAND)
+        AuxiliaryDaemonSet.container(agent, CanaryMain.COMMAND)
             .withSecurityContext(agent.getSecurityContext())
             .withNewResources()
             .withRequests(Map.of("cpu", new Quantity("1m"), "memory", new Quantity("8Mi")))
@@ -218,34 +206,17 @@ final class Canaries {
             .endResources()
             .build();
     var pod =
-        new PodSpecBuilder()
-            .withAutomountServiceAccountToken(false)
-            .withServiceAccountName(agents.getServiceAccountName())
-            .withImagePullSecrets(agents.getImagePullSecrets())
-            .withNodeSelector(agents.getNodeSelector())
-            .withAffinity(agents.getAffinity())
-            .withTolerations(agents.getTolerations())
+        AuxiliaryDaemonSet.pod(agents)
             .withSecurityContext(agents.getSecurityContext())
             .withTerminationGracePeriodSeconds(1L)
             .withContainers(container)
             .build();
-    return new DaemonSetBuilder()
-        .withNewMetadata()
-        .withName(nameOf(policy))
-        .withLabels(labels)
-        .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
-        .endMetadata()
-        .withNewSpec()
-        .withNewSelector()
-        .withMatchLabels(labels)
-        .endSelector()
-        .withNewUpdateStrategy()
-        .withNewRollingUpdate()
-        .withMaxUnavailable(new IntOrString("10%"))
-        .endRollingUpdate()
-        .endUpdateStrategy()
-        .withTemplate(new PodTemplateSpec(new ObjectMetaBuilder().withLabels(labels).build(), pod))
-        .endSpec()
-        .build();
+    var metadata =
+        new ObjectMetaBuilder()
+            .withName(nameOf(policy))
+            .withLabels(labels)
+            .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
+            .build();
+    return AuxiliaryDaemonSet.of(metadata, pod, "10%");
   }
 }

@@ -1,15 +1,12 @@
 package io.kserf.operator.healing.policy.connections;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.connections.ResetConnectionsMain;
 import io.kserf.operator.common.resources.ResourceNames;
@@ -41,60 +38,32 @@ final class ResetDaemonSet {
   }
 
   /**
-   * @param agents the pod template of the agents, whose image and placement are used. Their
-   *     priority is not, because a new policy would then preempt applications on all full nodes at
-   *     once
+   * @param agents the pod template of the agents, whose image and placement are used
    */
   static DaemonSet of(SerfCluster cluster, PodSpec agents) {
     var name = nameOf(ResourceNames.nameOf(cluster));
     var labels = labels(ResourceNames.nameOf(cluster));
-    return new DaemonSetBuilder()
-        .withMetadata(ResourceNames.ownedMeta(cluster, name).edit().withLabels(labels).build())
-        .withNewSpec()
-        .withNewSelector()
-        .withMatchLabels(labels)
-        .endSelector()
-        .withNewUpdateStrategy()
-        // With the default of 1, a dead node would block every update.
-        .withNewRollingUpdate()
-        .withMaxUnavailable(new IntOrString("34%"))
-        .endRollingUpdate()
-        .endUpdateStrategy()
-        .withNewTemplate()
-        .withNewMetadata()
-        .withLabels(labels)
-        .endMetadata()
-        .withNewSpec()
-        .withHostNetwork(true)
-        .withAutomountServiceAccountToken(false)
-        .withServiceAccountName(agents.getServiceAccountName())
-        .withImagePullSecrets(agents.getImagePullSecrets())
-        .withNodeSelector(agents.getNodeSelector())
-        .withAffinity(agents.getAffinity())
-        .withTolerations(agents.getTolerations())
-        .withNewSecurityContext()
-        // Kubernetes gives added capabilities only to root.
-        .withRunAsUser(0L)
-        .withNewSeccompProfile()
-        .withType("RuntimeDefault")
-        .endSeccompProfile()
-        .endSecurityContext()
-        .withContainers(container(cluster, agents.getContainers().getFirst()))
-        .withVolumes(volume("reader", ResourceNames.reader(cluster)), volume("tls", name))
-        .endSpec()
-        .endTemplate()
-        .endSpec()
-        .build();
+    var metadata = ResourceNames.ownedMeta(cluster, name).edit().withLabels(labels).build();
+    var pod =
+        AuxiliaryDaemonSet.pod(agents)
+            .withHostNetwork(true)
+            .withNewSecurityContext()
+            // Kubernetes gives added capabilities only to root.
+            .withRunAsUser(0L)
+            .withNewSeccompProfile()
+            .withType("RuntimeDefault")
+            .endSeccompProfile()
+            .endSecurityContext()
+            .withContainers(container(cluster, agents.getContainers().getFirst()))
+            .withVolumes(volume("reader", ResourceNames.reader(cluster)), volume("tls", name))
+            .build();
+    return AuxiliaryDaemonSet.of(metadata, pod, "34%");
   }
 
   private static Container container(SerfCluster cluster, Container agent) {
     var ports = cluster.getSpec().ports();
-    return new ContainerBuilder()
-        .withName(ResetConnectionsMain.COMMAND)
-        .withImage(agent.getImage())
-        .withCommand(agent.getCommand())
-        .withArgs(
-            ResetConnectionsMain.COMMAND,
+    return AuxiliaryDaemonSet.container(agent, ResetConnectionsMain.COMMAND)
+        .addToArgs(
             "$(KSERF_NODE_NAME)",
             "$(KSERF_HOST_IP)",
             Integer.toString(ports.resetConnections()),
