@@ -33,14 +33,18 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Wires the operator's parts for Quarkus. */
 final class OperatorProducers {
   @Produces
   @Singleton
-  OperatorSettings settings(OperatorProperties config) {
+  OperatorSettings settings(
+      OperatorProperties config,
+      @ConfigProperty(name = "quarkus.application.version") String version) {
     return new OperatorSettings(
         config.agentImage(),
+        version,
         config.instance(),
         config.resync(),
         config.mountDelay(),

@@ -132,6 +132,26 @@ class FencingIT {
   void methodsThatFailAreReportedAndNothingIsReleasedUntilAUserConfirms() {
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
+    healing.fixture.api.kubectl(
+        "patch",
+        "serviceaccount/default",
+        "-n",
+        healing.fixture.namespace,
+        "-p",
+        "imagePullSecrets: [{name: jobs}]");
+    healing.fixture.cluster("agent: {imagePullSecrets: [{name: agents}]}");
+    var agents =
+        healing
+            .fixture
+            .client
+            .apps()
+            .daemonSets()
+            .inNamespace(healing.fixture.namespace)
+            .withName("fleet-agent");
+    await()
+        .atMost(SOON)
+        .until(
+            () -> !agents.get().getSpec().getTemplate().getSpec().getImagePullSecrets().isEmpty());
     saveSecret("outlet-", "d", Map.of("password", "correct-horse"), Map.of());
     var agent =
         "{fenceAgent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
@@ -145,7 +165,8 @@ class FencingIT {
 
     var job = await().atMost(SOON).until(this::jobOfTheFence, Optional::isPresent).orElseThrow();
     assertThat(job.toString())
-        .contains("kserf-fence-agents", "nodeSelector={trusted=yes}")
+        .contains(
+            "kserf-fence-agents:1.2.3", "name=agents,", "name=jobs,", "nodeSelector={trusted=yes}")
         .doesNotContain("horse");
     failPod(job, "fence_apc_snmp: the outlet does not answer");
     var message =

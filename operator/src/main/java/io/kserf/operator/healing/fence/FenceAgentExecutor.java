@@ -2,13 +2,17 @@ package io.kserf.operator.healing.fence;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
@@ -17,9 +21,14 @@ import io.kserf.healing.actions.fence.PowerResult;
 import io.kserf.healing.actions.fence.VerifiedSecrets;
 import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.healing.actions.steps.StepOutcome;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.healing.steps.JobExecutor;
 import io.kserf.operator.healing.steps.JobFactory;
 import io.kserf.operator.kubernetes.Secrets;
+import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -42,36 +51,73 @@ final class FenceAgentExecutor {
   private final Fence.FenceAgent agent;
   private final PowerAction action;
   private final String image;
-
+  private final NamespacedClusterRef cluster;
+  private final KubernetesClient client;
   private final JobExecutor jobs;
 
-  /**
-   * @param agentImage the default image of Serf agents, beside which the fence agents' image is
-   *     published
-   */
   FenceAgentExecutor(
-      Fence.FenceAgent agent, PowerAction action, String agentImage, KubernetesClient client) {
+      Fence.FenceAgent agent,
+      PowerAction action,
+      String defaultImage,
+      NamespacedClusterRef cluster,
+      KubernetesClient client) {
     this.agent = agent;
     this.action = action;
-    this.image =
-        Objects.requireNonNullElse(
-            agent.image(),
-            agentImage.replaceFirst("[^/:@]+(:[^/@]+)?(@.*)?$", "kserf-fence-agents$1"));
-
+    this.image = Objects.requireNonNullElse(agent.image(), defaultImage);
+    this.cluster = cluster;
+    this.client = client;
     this.jobs = new JobExecutor(client);
   }
 
-  PowerResult execute(Node node, Secret secret, HookRequest request) {
+  /**
+   * Returns the image that is published beside the image of Serf agents, with the same tag. A
+   * digest does not apply to another image, so the operator's version replaces a missing tag.
+   */
+  static String defaultImage(String agentImage, String version) {
+    var reference = agentImage.replaceFirst("@.*", "");
+    int nameStart = reference.lastIndexOf('/') + 1;
+    int colon = reference.indexOf(':', nameStart);
+    var tag = colon < 0 ? version : reference.substring(colon + 1);
+    return reference.substring(0, nameStart) + "kserf-fence-agents:" + tag;
+  }
 
+  PowerResult execute(Node node, Secret secret, HookRequest request) {
     var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, Secrets.texts(secret));
     var job = job(request);
-    var outcome = jobs.execute(job, request);
+    var outcome = jobs.execute(job, request, this::addPullSecrets);
     if (outcome instanceof StepOutcome.Completed(var state, _, _) && state == StepPhase.DONE) {
       return PowerResult.of(action != PowerAction.TURN_OFF, digest, action != PowerAction.READ);
     }
     return jobs.failedContainer(job)
         .map(end -> failure(end, digest))
         .orElseGet(() -> FenceExecutor.resultOf(outcome));
+  }
+
+  /**
+   * Kubernetes adds the pull secrets of the ServiceAccount only to a pod that has none, so they are
+   * listed together with those of the Serf agents.
+   */
+  private void addPullSecrets(Job job) {
+    var secrets = new LinkedHashSet<>(UrgentRequests.send(this::readPullSecretsOfAgents));
+    if (secrets.isEmpty()) {
+      return;
+    }
+    var account = client.serviceAccounts().inNamespace(cluster.namespace()).withName("default");
+    if (UrgentRequests.send(account::get) instanceof ServiceAccount found) {
+      secrets.addAll(found.getImagePullSecrets());
+    }
+    job.getSpec().getTemplate().getSpec().setImagePullSecrets(List.copyOf(secrets));
+  }
+
+  /** A fence must still turn its machine on after the SerfCluster was deleted. */
+  private List<LocalObjectReference> readPullSecretsOfAgents() {
+    var found = SerfClusterLookup.find(cluster.namespace(), cluster.name(), client);
+    var sets = client.apps().daemonSets().inNamespace(cluster.namespace());
+    if (found.isPresent()
+        && sets.withName(ResourceNames.agents(found.get())).get() instanceof DaemonSet agents) {
+      return agents.getSpec().getTemplate().getSpec().getImagePullSecrets();
+    }
+    return List.of();
   }
 
   private PowerResult failure(ContainerStateTerminated end, String digest) {

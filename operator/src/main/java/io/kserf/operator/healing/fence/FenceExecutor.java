@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
@@ -37,18 +38,19 @@ import java.util.Optional;
 /** Sends the requests of fences and of their preflight checks. All methods block. Thread-safe. */
 public final class FenceExecutor {
   private final HttpClients httpClients = new HttpClients();
-  private final String agentImage;
+  private final String fenceAgentsImage;
   private final RedfishExecutor redfishExecutor;
 
   /**
    * @param agentImage the default image of Serf agents
+   * @param version the operator's version
    */
-  public FenceExecutor(String agentImage) {
-    this(agentImage, RedfishExecutor.DEFAULT);
+  public FenceExecutor(String agentImage, String version) {
+    this(FenceAgentExecutor.defaultImage(agentImage, version), RedfishExecutor.DEFAULT);
   }
 
-  FenceExecutor(String agentImage, RedfishExecutor redfishExecutor) {
-    this.agentImage = agentImage;
+  FenceExecutor(String fenceAgentsImage, RedfishExecutor redfishExecutor) {
+    this.fenceAgentsImage = fenceAgentsImage;
     this.redfishExecutor = redfishExecutor;
   }
 
@@ -96,11 +98,12 @@ public final class FenceExecutor {
       Fence.Method method,
       PowerAction action,
       Node node,
+      NamespacedClusterRef cluster,
       HookRequest request,
       KubernetesClient client) {
     try {
       return switch (method) {
-        case Fence.Device device -> useDevice(device, action, node, request, client);
+        case Fence.Device device -> useDevice(device, action, node, cluster, request, client);
         case HealingJob job ->
             resultOf(new JobExecutor(client).execute(JobFactory.of(job, request), request));
         case HealingWebhook webhook ->
@@ -126,6 +129,7 @@ public final class FenceExecutor {
       Fence.Device device,
       PowerAction action,
       Node node,
+      NamespacedClusterRef cluster,
       HookRequest request,
       KubernetesClient client) {
     var name = device.secretRef().nameFor(request.node());
@@ -138,7 +142,8 @@ public final class FenceExecutor {
       case Fence.Redfish redfish ->
           redfishExecutor.execute(redfish, action, node, secret, request.mayAct());
       case Fence.FenceAgent agent ->
-          new FenceAgentExecutor(agent, action, agentImage, client).execute(node, secret, request);
+          new FenceAgentExecutor(agent, action, fenceAgentsImage, cluster, client)
+              .execute(node, secret, request);
     };
   }
 

@@ -253,11 +253,12 @@ public final class FencePreflight implements AutoCloseable {
     var request =
         HookRequest.ofPreflight(
             policy, fenceStepOf(policy).orElseThrow(), name, device.toString(), start);
-    var power = executor.power(device, PowerAction.READ, node, request, client);
+    var cluster = policy.getSpec().clusterRef();
+    var power = executor.power(device, PowerAction.READ, node, cluster, request, client);
     while (power.kind() == PowerResult.Kind.RUNNING
         && clock.instant().isBefore(start.plus(request.timeout()))) {
       Thread.sleep(JOB_POLL);
-      power = executor.power(device, PowerAction.READ, node, request, client);
+      power = executor.power(device, PowerAction.READ, node, cluster, request, client);
     }
     var interval =
         switch (power.kind()) {

@@ -92,7 +92,7 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
     this.policies = policies;
     this.nodes = nodes;
 
-    executor = new FenceExecutor(settings.agentImage());
+    executor = new FenceExecutor(settings.agentImage(), settings.version());
     statusPatcher = new StatusPatcher<>(SerfFence::new, policies.environment().clock()).urgent();
     events = new EventRecorder(settings.instance());
   }
@@ -206,7 +206,12 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
     @Override
     public PowerResult power(PowerRequest power) {
       return executor.power(
-          power.method(), power.action(), power.node(), power.request(), patientClient);
+          power.method(),
+          power.action(),
+          power.node(),
+          reconciled.getSpec().clusterRef(),
+          power.request(),
+          patientClient);
     }
 
     @Override

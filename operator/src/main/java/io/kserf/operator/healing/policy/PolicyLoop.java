@@ -268,7 +268,7 @@ public final class PolicyLoop implements VerdictSource {
               agents,
               leases,
               new PodReadinessMarker(patientClient, this::isControlPlane, clock),
-              new FenceExecutor(settings.agentImage()),
+              new FenceExecutor(settings.agentImage(), settings.version()),
               events,
               new ConnectionResets(
                   agents, client, permissions, clock, PolicyLoop.this::requestPass, this::onReset));

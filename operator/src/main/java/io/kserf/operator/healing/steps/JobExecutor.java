@@ -13,6 +13,7 @@ import io.kserf.healing.actions.steps.StepRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Runs a Job and waits for it to finish. The Job's name is derived from the step and its start
@@ -27,8 +28,16 @@ public final class JobExecutor {
 
   /** Creates the Job, or checks on it. */
   public StepOutcome execute(Job desired, HookRequest request) {
+    return execute(desired, request, _ -> {});
+  }
+
+  /**
+   * @param beforeCreation adds fields that need requests, which checks on the Job should not repeat
+   */
+  public StepOutcome execute(Job desired, HookRequest request, Consumer<Job> beforeCreation) {
     var existing = Optional.ofNullable(client.resource(desired).get());
     if (existing.isEmpty()) {
+      beforeCreation.accept(desired);
       if (!request.mayAct().getAsBoolean()) {
         return StepRequest.OUTDATED;
       }

@@ -44,6 +44,7 @@ class ClusterStatusFactoryTest {
   private static final OperatorSettings SETTINGS =
       new OperatorSettings(
           "image",
+          "1.2.3",
           "test",
           Duration.ofSeconds(15),
           Duration.ofMinutes(2),

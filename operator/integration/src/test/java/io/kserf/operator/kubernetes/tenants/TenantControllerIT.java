@@ -50,6 +50,7 @@ class TenantControllerIT {
     var settings =
         new OperatorSettings(
             "",
+            "1.2.3",
             "",
             SOON,
             SOON,
