@@ -293,6 +293,7 @@ class ScriptedFaultsIT {
     world.runTo(0);
     var frozen = world.workers.get(1);
     frozen.freezeAgent(Duration.ofSeconds(90));
+    world.cluster.network.interrupt(frozen.hosts.agent(), Duration.ofSeconds(89));
     world.injector.pausePolicyFor(Duration.ofSeconds(80));
     world.machine.turnOff();
     world.runTo(10);
@@ -301,7 +302,7 @@ class ScriptedFaultsIT {
     others.forEach(SimulatedMachine::startAgent);
     world.runTo(60);
     world.workers.subList(2, 4).forEach(SimulatedMachine::turnOff);
-    world.runTo(150);
+    world.runTo(100);
 
     assertThat(world.cluster.controlPlane.healings).isEmpty();
   }

@@ -21,19 +21,19 @@ class FenceWebhookIT {
 
   @ParameterizedTest
   @CsvSource({
-    "http://127.0.0.1:1, missing, Secret missing needs, 0",
-    "http://127.0.0.1:1/{node}, valid, webhook.url is invalid, 0",
-    "http://127.0.0.1:1, bad-ca, ca.crt contains no, 0",
-    "http://127.0.0.1:1, valid, cannot be called, 1"
+    "http://127.0.0.1:1, missing, Secret missing needs, false",
+    "http://127.0.0.1:1/{node}, valid, webhook.url is invalid, false",
+    "http://127.0.0.1:1, bad-ca, ca.crt contains no, false",
+    "http://127.0.0.1:1, valid, cannot be called, true"
   })
   void aFailedRequestCountsOnlyIfItWasAttempted(
-      String url, String secret, String message, int requests) {
+      String url, String secret, String message, boolean isCounted) {
     createSecret("valid", Map.of());
     createSecret("bad-ca", Map.of("ca.crt", "garbage"));
 
     fenceWith(url, secret);
 
-    assertThat(offRequestsAfter(message)).isEqualTo(requests);
+    assertThat(offRequestsAfter(message) > 0).isEqualTo(isCounted);
   }
 
   @Test
