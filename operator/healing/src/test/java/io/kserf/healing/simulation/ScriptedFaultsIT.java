@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.RecordedLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLogger;
 
 /** Runs of the simulator of {@link HealingMatrixIT} whose faults need an exact timing. */
 @Execution(ExecutionMode.SAME_THREAD) // Simulations only compute, so they run one at a time.
@@ -308,6 +311,32 @@ class ScriptedFaultsIT {
   }
 
   @Test
+  void theLogTellsTheStoryOfAFenceAndIsTheSameInEveryRun() {
+    var log = logOfAFence();
+
+    assertThat(log)
+        .containsSubsequence(
+            "Requested (waiting for Delay)",
+            "an attempt to turn the machine off has started with method 1 (redfish): 5 of 5 agents",
+            "method 1 (redfish) reports that the machine is off",
+            "its pods and volumes are released",
+            "an attempt to turn the machine on",
+            "the taint out-of-service was removed",
+            "Done: the node is back")
+        .isEqualTo(logOfAFence());
+  }
+
+  private static String logOfAFence() {
+    var log = new RecordedLog();
+    var world = new World(QUICK_FENCE, log);
+    world.runTo(0);
+    assertThat(log.lines()).isEmpty();
+    world.machine.hang(Duration.ofMinutes(5));
+    world.runTo(120);
+    return String.join("\n", log.lines());
+  }
+
+  @Test
   void theLastMachinesToReturnFromAStormAreNotEvicted() {
     var world = new World();
     for (int i = 0; i < 3; i++) {
@@ -356,6 +385,11 @@ class ScriptedFaultsIT {
     }
 
     World(long policy) {
+      this(policy, NOPLogger.NOP_LOGGER);
+    }
+
+    World(long policy, Logger log) {
+      cluster.logs = _ -> log;
       oracle = HealingScenario.install(cluster, List.of(HealingScenario.policyOf(policy)));
     }
 

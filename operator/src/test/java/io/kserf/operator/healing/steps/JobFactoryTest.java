@@ -15,6 +15,7 @@ import io.kserf.healing.Healings;
 import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.healing.actions.steps.StepRequest;
+import io.kserf.healing.evidence.Timings;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,14 @@ class JobFactoryTest {
             .build());
     var observedAt = now;
     return new StepRequest(
-            healing, 0, false, Optional.empty(), Set.of(), begun, () -> true, () -> now)
+            healing,
+            0,
+            false,
+            Optional.empty(),
+            Set.of(),
+            begun,
+            () -> Timings.isRecent(observedAt, now),
+            () -> now)
         .toHook();
   }
 

@@ -247,39 +247,8 @@ public final class PolicyController {
     deleteExpired(policy, watched, budget, now);
     var permission = permissions.permit(new Action.HealAnyNode(budget));
     logPermission(permission, budget, !active.isEmpty());
-    var verdicts = new HashMap<HealingKey, Diagnosed>();
-    var waiting = new LinkedHashMap<NodeHealth, Optional<Held>>();
-    for (var health : relevant) {
-      for (var trigger : List.of(Diagnosis.NODE_DOWN, Diagnosis.DEGRADED)) {
-        var key = new HealingKey(health.uid(), trigger);
-        verdicts.put(key, verdictOf(key, health.forHealingOf(trigger), policy, budget, lostNodes));
-      }
-      var key =
-          new HealingKey(
-              health.uid(), health.isDegraded() ? Diagnosis.DEGRADED : Diagnosis.NODE_DOWN);
-      var node = health.forHealingOf(key.diagnosis());
-      if (active.containsKey(key) || !isSuspect(node)) {
-        continue;
-      }
-      if (spec.stepsFor(node.diagnosis()).isEmpty()) {
-        waiting.put(node, Optional.empty());
-        continue;
-      }
-      var start = permissions.permit(new Action.StartHealing(budget, node));
-      blocks.record(key, start, now);
-      if (start instanceof Held held) {
-        logHeld(node, held);
-        waiting.put(node, held.reason().isBlock() ? Optional.of(held) : Optional.empty());
-      } else if (Instants.isWithin(lastRefusal, RETRY_INTERVAL, now)) {
-        waiting.put(node, Optional.empty());
-      } else {
-        var mode = start instanceof DryRun ? Mode.OBSERVE : Mode.ENFORCE;
-        var healing = HealingFactory.newHealing(policy, node, mode, watched, now);
-        create(healing);
-        budget.add(healing);
-        active.put(key, healing);
-      }
-    }
+    var verdicts = verdictsOf(relevant, policy, budget, lostNodes);
+    var waiting = startHealings(relevant, policy, budget, active, watched);
     if (waiting.isEmpty() && created.isEmpty()) {
       refusal = Optional.empty();
     }
@@ -299,22 +268,69 @@ public final class PolicyController {
             List.of(nextPoll(findings, active), findings.cluster().podNetwork().nextIn())));
   }
 
-  private Diagnosed verdictOf(
-      HealingKey key,
-      NodeHealth node,
+  private Map<HealingKey, Diagnosed> verdictsOf(
+      List<NodeHealth> nodes,
       SerfHealingPolicy policy,
       HealingBudget budget,
       Set<String> lostNodes) {
-    var limits =
-        permissions.permit(new Action.ContinueHealing(budget, node, blocks.cooldownStartOf(node)));
-    blocks.record(key, limits, clock.instant());
-    return new Diagnosed(
-        policy,
-        node,
-        limits,
-        blocks.waitingSince(key, node),
-        lostNodes,
-        podReadiness.skippedOn(node.name()));
+    var verdicts = new HashMap<HealingKey, Diagnosed>();
+    for (var health : nodes) {
+      for (var trigger : List.of(Diagnosis.NODE_DOWN, Diagnosis.DEGRADED)) {
+        var key = new HealingKey(health.uid(), trigger);
+        var node = health.forHealingOf(trigger);
+        var limits =
+            permissions.permit(
+                new Action.ContinueHealing(budget, node, blocks.cooldownStartOf(node)));
+        blocks.record(key, limits, clock.instant());
+        var waitingSince = blocks.waitingSince(key, node);
+        var unmarked = podReadiness.skippedOn(node.name());
+        verdicts.put(key, new Diagnosed(policy, node, limits, waitingSince, lostNodes, unmarked));
+      }
+    }
+    return verdicts;
+  }
+
+  /**
+   * Creates the healings that are permitted, and adds them to {@code budget} and {@code active}.
+   *
+   * @return see {@link Result#waiting}
+   */
+  private SequencedMap<NodeHealth, Optional<Held>> startHealings(
+      List<NodeHealth> nodes,
+      SerfHealingPolicy policy,
+      HealingBudget budget,
+      Map<HealingKey, SerfHealing> active,
+      List<SerfHealing> watched) {
+    var now = clock.instant();
+    var waiting = new LinkedHashMap<NodeHealth, Optional<Held>>();
+    for (var health : nodes) {
+      var key =
+          new HealingKey(
+              health.uid(), health.isDegraded() ? Diagnosis.DEGRADED : Diagnosis.NODE_DOWN);
+      var node = health.forHealingOf(key.diagnosis());
+      if (active.containsKey(key) || !isSuspect(node)) {
+        continue;
+      }
+      if (policy.getSpec().stepsFor(node.diagnosis()).isEmpty()) {
+        waiting.put(node, Optional.empty());
+        continue;
+      }
+      var start = permissions.permit(new Action.StartHealing(budget, node));
+      blocks.record(key, start, now);
+      if (start instanceof Held held) {
+        logHeld(node, held);
+        waiting.put(node, held.reason().isBlock() ? Optional.of(held) : Optional.empty());
+      } else if (Instants.isWithin(lastRefusal, RETRY_INTERVAL, now)) {
+        waiting.put(node, Optional.empty());
+      } else {
+        var mode = start instanceof DryRun ? Mode.OBSERVE : Mode.ENFORCE;
+        var healing = HealingFactory.newHealing(policy, node, mode, watched, now);
+        create(healing);
+        budget.add(healing);
+        active.put(key, healing);
+      }
+    }
+    return waiting;
   }
 
   private void logPermission(Permission permission, HealingBudget budget, boolean hasHealings) {

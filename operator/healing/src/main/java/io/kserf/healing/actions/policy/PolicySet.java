@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 
 /**
  * Applies all SerfHealingPolicies of one operator. Like the gossip engine, this class does no I/O,
- * starts no thread and holds no lock: it requests effects, and receives their results later. Its
- * runner calls it on one thread, after each change of its inputs, after each result, and when
+ * starts no thread and holds no lock: it requests effects, and receives their results later. The
+ * operator calls it on one thread, after each change of its inputs, after each result, and when
  * {@link Pass#nextIn} has passed.
  */
 public final class PolicySet {

@@ -293,8 +293,8 @@ public final class PolicyStatusFactory {
    * A node that is already listed keeps its entry, so that a changed number in the message causes
    * no write.
    */
-  private PendingNode pendingNode(NodeHealth node, Optional<Held> blocker) {
-    var blockedBy = blocker.map(held -> held.reason().blockedBy()).orElse(null);
+  private PendingNode pendingNode(NodeHealth node, Optional<Held> block) {
+    var blockedBy = block.map(held -> held.reason().blockedBy()).orElse(null);
     return previous.pendingNodes().stream()
         .filter(
             pending ->
@@ -308,7 +308,7 @@ public final class PolicyStatusFactory {
                     node.name(),
                     node.diagnosis(),
                     blockedBy,
-                    blocker.map(Held::message).orElse(node.finding().evidence()),
+                    block.map(Held::message).orElse(node.finding().evidence()),
                     now));
   }
 }

@@ -23,6 +23,7 @@ import io.kserf.healing.actions.traffic.PodReadiness.Scope;
 import io.kserf.healing.diagnosis.Finding;
 import io.kserf.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.healing.evidence.ReportedCondition;
+import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Action;
 import io.kserf.healing.permission.NodeExemption;
 import io.kserf.healing.permission.Permission.Allowed;
@@ -473,6 +474,15 @@ class PolicySetTest {
     assertThat(mayContinue(healing, verdict)).isTrue();
     world.lose("n2");
     assertThat(world.pass.verdicts().differ(earlier, healing)).isTrue();
+    assertThat(mayContinue(healing, verdict)).isFalse();
+  }
+
+  @Test
+  void anAttemptStopsWhenItsEvidenceExpires() {
+    var healing = startHealing();
+    var verdict = (Diagnosed) world.verdicts().of(healing);
+    world.now = world.now.plus(Timings.EVIDENCE_LIFETIME);
+
     assertThat(mayContinue(healing, verdict)).isFalse();
   }
 
