@@ -1,6 +1,5 @@
 package io.kserf.operator.healing.steps;
 
-import io.kserf.healing.permission.Action;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.healing.Fence;

@@ -64,6 +64,7 @@ public final class HealingController {
   private SerfHealing healing;
 
   private Verdict verdict;
+  private boolean wasRefused;
 
   private HealingController(
       SerfHealing healing, HealingClient client, Environment environment, boolean hasCapacity) {
@@ -232,7 +233,7 @@ public final class HealingController {
       return SOON;
     }
     var request = requestFor(step.getAsInt(), verdict);
-    var outcome = client.attempt(Operation.FOLLOW_UP, request);
+    var outcome = send(Operation.FOLLOW_UP, request);
     write(sequence().afterFollowUp(request.index(), outcome));
 
     boolean isSettled =
@@ -247,8 +248,14 @@ public final class HealingController {
   }
 
   private Decision make(Attempt attempt, Verdict basis) {
-    var outcome = client.attempt(attempt.operation(), requestFor(attempt.step(), basis));
+    var outcome = send(attempt.operation(), requestFor(attempt.step(), basis));
     return sequence().after(attempt, outcome);
+  }
+
+  private StepOutcome send(Operation operation, StepRequest request) {
+    var outcome = client.attempt(operation, request);
+    wasRefused = outcome instanceof StepOutcome.Retry;
+    return outcome;
   }
 
   private StepRequest requestFor(int index, Verdict basis) {
@@ -290,7 +297,7 @@ public final class HealingController {
     if (!status.equals(healing.getStatus())) {
       var before = healing.statusOrEmpty();
       healing = client.writeStatus(healing, status);
-      new HealingLog(environment.log(), healing, verdict, clock.instant())
+      new HealingLog(environment.log(), healing, verdict, wasRefused, clock.instant())
           .logChangesSince(before, statusAtStart);
     }
   }

@@ -11,6 +11,8 @@ import io.kserf.healing.permission.Verdict.Diagnosed;
 import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Enums;
+import io.kserf.operator.common.util.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
@@ -21,10 +23,15 @@ import org.slf4j.Logger;
  * bound the number of its healings, and so the number of these lines.
  *
  * @param healing with the status that has just been written
+ * @param wasRefused whether an attempt of this pass has failed
  */
-record HealingLog(Logger log, SerfHealing healing, Verdict verdict, Instant now) {
+record HealingLog(
+    Logger log, SerfHealing healing, Verdict verdict, boolean wasRefused, Instant now) {
   /** The reasons of the condition Ready that only repeat the state of a step. */
   private static final Set<String> IN_PROGRESS = Set.of("Running", "Undoing");
+
+  /** A step that succeeds within this time gets only the line with its result. */
+  private static final Duration QUICK_STEP = Duration.ofSeconds(2);
 
   /**
    * @param atStart the status before this pass. A healing that yields to another starts and
@@ -87,7 +94,10 @@ record HealingLog(Logger log, SerfHealing healing, Verdict verdict, Instant now)
     if (step.fence() != null && !healing.isDryRun()) {
       return; // A SerfFence logs its own progress.
     }
-    boolean hasNews = !detail.isEmpty() && !detail.equals(before.message());
+    boolean isSlow =
+        step.job() != null || Instants.isOlder(after.operationStartTime(), QUICK_STEP, now);
+    boolean hasNews =
+        (isSlow || wasRefused) && !detail.isEmpty() && !detail.equals(before.message());
     boolean hasEnded =
         after.phase() != before.phase()
             && after.phase() != StepPhase.PENDING

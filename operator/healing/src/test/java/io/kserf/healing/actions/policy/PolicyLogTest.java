@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.healing.permission.NodeExemption;
 import io.kserf.operator.common.resources.Problem;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -65,6 +67,19 @@ class PolicyLogTest {
             "node n1: step cordon is Reverted",
             "node n1: Recovered")
         .containsOnlyOnce("node n2: its healing is held");
+  }
+
+  @Test
+  void aQuickStepLogsItsRefusalsButNotItsProgress() {
+    world.outcomes.add(new StepOutcome.Running("being sent"));
+    world.outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("forbidden")));
+    world.lose("n1");
+    world.runFor(10);
+
+    assertThat(log())
+        .doesNotContain("being sent")
+        .containsOnlyOnce("forbidden")
+        .containsOnlyOnce("step cordon is Done");
   }
 
   @Test

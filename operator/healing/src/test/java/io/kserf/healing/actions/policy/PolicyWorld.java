@@ -42,8 +42,10 @@ import io.kserf.rpc.protocol.RpcAddressProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,6 +74,9 @@ final class PolicyWorld
 
   /** The attempts at steps, such as {@code EXECUTE cordon n1}. */
   final List<String> attempts = new ArrayList<>();
+
+  /** The outcomes of the next attempts. All further attempts succeed. */
+  final Deque<StepOutcome> outcomes = new ArrayDeque<>();
 
   /** The nodes for which a request has allowed detached pods to return to their Deployments. */
   final Set<String> returningPods = new HashSet<>();
@@ -272,6 +277,9 @@ final class PolicyWorld
       return StepRequest.OUTDATED;
     }
     attempts.add("%s %s %s".formatted(operation, request.step().title(), request.node()));
+    if (!outcomes.isEmpty()) {
+      return outcomes.remove();
+    }
     return StepOutcome.completed(executes ? StepPhase.DONE : StepPhase.REVERTED);
   }
 
