@@ -91,8 +91,8 @@ record HealingLog(
 
   private void logStep(HealingStep step, StepStatus before, StepStatus after) {
     var detail = Objects.toString(after.message(), "");
-    if (step.fence() != null && !healing.isDryRun()) {
-      return; // A SerfFence logs its own progress.
+    if (step.fence() != null && !healing.isDryRun() && !wasRefused) {
+      return; // A SerfFence logs its own progress, once it has been created.
     }
     boolean isSlow =
         step.job() != null || Instants.isOlder(after.operationStartTime(), QUICK_STEP, now);

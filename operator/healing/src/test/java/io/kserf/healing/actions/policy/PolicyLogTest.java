@@ -83,6 +83,16 @@ class PolicyLogTest {
   }
 
   @Test
+  void aFenceThatCannotBeCreatedIsLoggedByItsHealing() {
+    world = new PolicyWorld("steps: [{after: 30s, fence: {}}]");
+    world.outcomes.addAll(Collections.nCopies(3, new StepOutcome.Retry("forbidden")));
+    world.lose("n1");
+    world.runFor(10);
+
+    assertThat(log()).containsOnlyOnce("step fence is Running (forbidden)");
+  }
+
+  @Test
   void aStateThatLastsIsNotRepeated() {
     world.lose("n1", "n2");
     world.runFor(30);
