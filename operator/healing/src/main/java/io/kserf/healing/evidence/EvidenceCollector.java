@@ -164,7 +164,6 @@ public final class EvidenceCollector {
    * @param clock must not jump
    */
   public EvidenceCollector(Effects effects, NodeLeaseTracker tracker, InstantSource clock) {
-
     podNetwork = new PodNetworkMonitor(effects, clock);
     this.effects = effects;
     this.clock = clock;

@@ -175,7 +175,6 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
     /** Writes through the SDK, so that the next pass has the result. */
     @Override
     public SerfFence setFinalizer(SerfFence fence, boolean isPresent) {
-
       var finalizers = new ArrayList<>(fence.getFinalizers());
       finalizers.remove(SerfFence.FINALIZER);
       if (isPresent) {

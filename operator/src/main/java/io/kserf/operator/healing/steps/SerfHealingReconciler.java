@@ -65,7 +65,6 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private final HealingEventRecorder eventRecorder;
 
   public SerfHealingReconciler(OperatorSettings settings, VerdictSource policies) {
-
     this.policies = policies;
 
     clock = policies.environment().clock();

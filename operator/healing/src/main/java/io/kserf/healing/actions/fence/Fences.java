@@ -56,7 +56,7 @@ public final class Fences {
   }
 
   static boolean hasFinalizer(SerfFence fence) {
-    return fence.getMetadata().getFinalizers().contains(SerfFence.FINALIZER);
+    return fence.hasFinalizer(SerfFence.FINALIZER);
   }
 
   /** Returns the labels that a fence gets together with a change of its finalizer. */
