@@ -141,6 +141,17 @@ public final class RpcClient implements AutoCloseable {
     execute(new RpcRequest.Event(name, payload, coalesce));
   }
 
+  /**
+   * Like {@link #userEvent}, but sends nothing if the ID is among the last 512 that the agent has
+   * received. {@link #lamportTime} then returns the time of the first event. Requires a Kserf
+   * agent.
+   *
+   * @param id 1 to 64 characters
+   */
+  public void userEventOnce(String id, String name, byte[] payload, boolean coalesce) {
+    execute(new RpcRequest.Event(name, payload, coalesce, id));
+  }
+
   /** Makes the agent leave gracefully. Waits for up to a minute, regardless of the call timeout. */
   public void leave() {
     within(LEAVE_TIMEOUT).execute(new RpcRequest.Leave());

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  * queue bounds, and of at least the last {@value #CAPACITY} finished events. Thread-safe.
  */
 final class DeliveryLog {
-  static final int CAPACITY = 128;
+  /** Serf accepts a gossiped copy that is late by up to this many events. */
+  static final int CAPACITY = 512;
 
   /** The entries by event ID, in delivery order. */
   private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();

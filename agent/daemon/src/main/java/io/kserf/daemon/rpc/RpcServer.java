@@ -29,6 +29,7 @@ public final class RpcServer implements AutoCloseable {
   private final RpcTimeouts timeouts;
   private final MembersBody membersBody = new MembersBody();
   private final PortProber portProber = new PortProber(System::nanoTime);
+  private final RecentEvents recentEvents = new RecentEvents();
 
   private Optional<TlsAcceptor> tls = Optional.empty();
 
@@ -182,7 +183,15 @@ public final class RpcServer implements AutoCloseable {
     var writeQueue = new WriteQueue();
     var session =
         new RpcSession(
-            agent, log, authenticator, writeQueue, channel, onLeft, membersBody, portProber);
+            agent,
+            log,
+            authenticator,
+            writeQueue,
+            channel,
+            onLeft,
+            membersBody,
+            portProber,
+            recentEvents);
     var connection =
         new ServerConnection(channel, authenticator, session, writeQueue, log, telemetry);
     if (connections.add(connection)) {

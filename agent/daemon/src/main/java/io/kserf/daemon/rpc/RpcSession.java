@@ -52,6 +52,7 @@ final class RpcSession implements AutoCloseable {
   private final Runnable onLeft;
   private final MembersBody membersBody;
   private final PortProber portProber;
+  private final RecentEvents recentEvents;
   private final PendingQueries pendingQueries = new PendingQueries();
   private final Map<Long, EventFanout.Registration> streams = new HashMap<>();
   private final Set<QueryReplyStream> openQueries = ConcurrentHashMap.newKeySet();
@@ -70,6 +71,7 @@ final class RpcSession implements AutoCloseable {
    * @param onLeft called after the response to {@code leave} was sent
    * @param membersBody shared by all connections
    * @param portProber shared by all connections
+   * @param recentEvents shared by all connections
    */
   RpcSession(
       Agent agent,
@@ -79,7 +81,9 @@ final class RpcSession implements AutoCloseable {
       ClientChannel channel,
       Runnable onLeft,
       MembersBody membersBody,
-      PortProber portProber) {
+      PortProber portProber,
+      RecentEvents recentEvents) {
+    this.recentEvents = recentEvents;
     this.agent = agent;
     this.log = log;
     this.authenticator = authenticator;
@@ -241,8 +245,8 @@ final class RpcSession implements AutoCloseable {
    */
   private void event(long seq, RpcRequest.Event request) throws InterruptedException {
     responseBatch.add(
-        agent
-            .userEvent(request.name(), request.payload(), request.coalesce())
+        recentEvents
+            .send(request, agent)
             .handle(
                 (lamportTime, e) -> {
                   if (e != null) {

@@ -221,6 +221,21 @@ class RpcServerTest {
     await().untilAsserted(() -> assertThat(payloads(raw)).containsExactly("41", "42"));
   }
 
+  @Test
+  void anEventThatAnotherClientRepeatsWithItsIdIsNotSentAgain() {
+    List<RpcEvent.User> received = new CopyOnWriteArrayList<>();
+    client.stream("raw:user:deploy", record -> received.add((RpcEvent.User) record));
+    client.userEventOnce("first", "deploy", bytes("41"), false);
+
+    try (var next = RpcClient.connect(served.options())) {
+      next.userEventOnce("first", "deploy", bytes("41"), false);
+      assertThat(next.lamportTime()).isEqualTo(client.lamportTime());
+      next.userEventOnce("second", "deploy", bytes("42"), false);
+    }
+
+    await().untilAsserted(() -> assertThat(payloads(received)).containsExactly("41", "42"));
+  }
+
   private static List<String> payloads(List<RpcEvent.User> events) {
     return events.stream()
         .map(event -> new String(event.payload(), StandardCharsets.UTF_8))

@@ -8,11 +8,7 @@ final class RequestBodyWriter {
     switch (request) {
       case RpcRequest.Handshake r -> out.struct(1).field("Version", r.version());
       case RpcRequest.Auth r -> out.struct(1).field("AuthKey", r.authKey());
-      case RpcRequest.Event r ->
-          out.struct(3)
-              .field("Coalesce", r.coalesce())
-              .field("Name", r.name())
-              .field("Payload", r.payload());
+      case RpcRequest.Event r -> event(out, r);
       case RpcRequest.ForceLeave r ->
           out.struct(2).field("Node", r.node()).field("Prune", r.prune());
       case RpcRequest.Join r ->
@@ -70,5 +66,13 @@ final class RequestBodyWriter {
         .field("RelayFactor", r.relayFactor())
         .field("RequestAck", r.requestAck())
         .field("Timeout", r.timeout().toNanos());
+  }
+
+  private static void event(MsgpackEncoder out, RpcRequest.Event r) {
+    out.struct(r.id().isEmpty() ? 3 : 4).field("Coalesce", r.coalesce());
+    if (!r.id().isEmpty()) {
+      out.field("IdempotencyKey", r.id());
+    }
+    out.field("Name", r.name()).field("Payload", r.payload());
   }
 }

@@ -63,7 +63,16 @@ public sealed interface RpcRequest {
     }
   }
 
-  record Event(String name, byte[] payload, boolean coalesce) implements RpcRequest {}
+  /**
+   * @param id a Kserf extension that makes the request idempotent; empty, as on the wire, if not
+   *     used
+   */
+  record Event(String name, byte[] payload, boolean coalesce, String id) implements RpcRequest {
+    /** An event without an ID, as in Serf. */
+    public Event(String name, byte[] payload, boolean coalesce) {
+      this(name, payload, coalesce, "");
+    }
+  }
 
   record ForceLeave(String node, boolean prune) implements RpcRequest {}
 

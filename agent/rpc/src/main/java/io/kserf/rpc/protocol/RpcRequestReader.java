@@ -80,7 +80,13 @@ public final class RpcRequestReader {
       case "remove-key" -> new RpcRequest.RemoveKey(body().string("Key"));
       case "get-coordinate" -> new RpcRequest.GetCoordinate(body().string("Node"));
       case "event" ->
-          body(b -> new RpcRequest.Event(b.string("Name"), b.bytes("Payload"), b.bool("Coalesce")));
+          body(
+              b ->
+                  new RpcRequest.Event(
+                      b.string("Name"),
+                      b.bytes("Payload"),
+                      b.bool("Coalesce"),
+                      b.string("IdempotencyKey")));
       case "force-leave" -> body(b -> new RpcRequest.ForceLeave(b.string("Node"), b.bool("Prune")));
       case "join" -> body(b -> new RpcRequest.Join(b.strings("Existing"), b.bool("Replay")));
       case "members-filtered" ->
