@@ -260,9 +260,9 @@ spec:
                 format: "int32"
                 type: "integer"
               attempts:
-                description: "How many times the operator has sent the event to an\
-                  \ agent. It sends the event again if the agent's answer was lost;\
-                  \ handlers may then get it more than once."
+                description: "How many times an operator has started to send the event.\
+                  \ It starts again after a crash, or if the agent's answer was lost;\
+                  \ handlers may then get the event more than once."
                 format: "int32"
                 type: "integer"
               conditions:
@@ -315,10 +315,6 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
-              createdVersion:
-                description: "The resource version at which the operator first saw\
-                  \ the event. It orders events that were created in the same second."
-                type: "string"
               expected:
                 description: "With a memberSelector: how many alive members matched\
                   \ it when the event was sent, as the sending member saw it."
@@ -385,12 +381,14 @@ spec:
                 format: "int64"
                 type: "integer"
               phase:
-                description: "Pending: waiting to be sent, see the Ready condition.\
-                  \ Sending: handed to an agent, which has not confirmed it yet. Delivering:\
-                  \ sent, and responses may still arrive. Delivered: the condition\
-                  \ Delivered is true. Broadcast: gossiped, and no pod or script has\
-                  \ confirmed it. Failed: not sent, or not accepted by all pods and\
-                  \ scripts. Skipped: restored from a backup, and not sent again."
+                description: "Omitted at first: most messages get only their final\
+                  \ phase. Pending: waiting to be sent, see the Ready condition. Sending:\
+                  \ gossiped, and the selected members have not all acknowledged it.\
+                  \ Delivering: sent, and responses may still arrive. Delivered: the\
+                  \ condition Delivered is true. Broadcast: gossiped, and no pod or\
+                  \ script has confirmed it. Failed: not sent, or not accepted by\
+                  \ all pods and scripts. Skipped: restored from a backup, and not\
+                  \ sent again."
                 enum:
                 - "Broadcast"
                 - "Delivered"
@@ -423,6 +421,7 @@ spec:
     selectableFields:
     - jsonPath: ".spec.clusterRef.name"
     - jsonPath: ".spec.name"
+    - jsonPath: ".spec.ttlAfterFinished"
     - jsonPath: ".status.phase"
     served: true
     storage: true

@@ -388,12 +388,14 @@ spec:
                 format: "int64"
                 type: "integer"
               phase:
-                description: "Pending: waiting to be sent, see the Ready condition.\
-                  \ Sending: handed to an agent, which has not confirmed it yet. Delivering:\
-                  \ sent, and responses may still arrive. Delivered: the condition\
-                  \ Delivered is true. Broadcast: gossiped, and no pod or script has\
-                  \ confirmed it. Failed: not sent, or not accepted by all pods and\
-                  \ scripts. Skipped: restored from a backup, and not sent again."
+                description: "Omitted at first: most messages get only their final\
+                  \ phase. Pending: waiting to be sent, see the Ready condition. Sending:\
+                  \ gossiped, and the selected members have not all acknowledged it.\
+                  \ Delivering: sent, and responses may still arrive. Delivered: the\
+                  \ condition Delivered is true. Broadcast: gossiped, and no pod or\
+                  \ script has confirmed it. Failed: not sent, or not accepted by\
+                  \ all pods and scripts. Skipped: restored from a backup, and not\
+                  \ sent again."
                 enum:
                 - "Broadcast"
                 - "Delivered"
@@ -452,6 +454,7 @@ spec:
     selectableFields:
     - jsonPath: ".spec.clusterRef.name"
     - jsonPath: ".spec.name"
+    - jsonPath: ".spec.ttlAfterFinished"
     - jsonPath: ".status.phase"
     served: true
     storage: true

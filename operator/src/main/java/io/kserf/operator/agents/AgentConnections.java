@@ -32,27 +32,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The connections to the agents of one SerfCluster. Thread-safe. Only {@link #openSession} and
- * {@link NodePortProber#probe} wait for the network, up to a deadline.
+ * The connections to the agents of one SerfCluster. Thread-safe. Only {@link AgentSessions#open}
+ * and {@link NodePortProber#probe} wait for the network, up to a deadline.
  */
 public final class AgentConnections implements AutoCloseable {
-
-  /** The number of agents that are tried concurrently when a message needs a connection. */
-  private static final int CONCURRENT_ATTEMPTS = 3;
-
-  /** The delay before another agent is tried in parallel. */
-  private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private static final Executor VIRTUAL_THREADS =
       task -> Thread.ofVirtual().name("agent-session").start(task);
@@ -70,6 +61,7 @@ public final class AgentConnections implements AutoCloseable {
   private final Runnable changed;
   private final BiConsumer<String, HandlerStats> pollListener;
   private final AgentCommandExecutor agentCommandExecutor;
+  private final AgentSessions sessions;
   private final KeyringClient keyringClient;
 
   private final NodePortProber nodePortProber;
@@ -102,6 +94,7 @@ public final class AgentConnections implements AutoCloseable {
     this.timeouts = timeouts;
     this.changed = changed;
     this.agentCommandExecutor = new AgentCommandExecutor(this::execute, changed, System::nanoTime);
+    this.sessions = new AgentSessions(this::answering, this::to, timeouts);
     this.keyringClient = new KeyringClient(this::askEachPartition, changed, Clock.systemUTC());
 
     this.nodePortProber = new NodePortProber(this::observers);
@@ -261,51 +254,9 @@ public final class AgentConnections implements AutoCloseable {
     return agentCommandExecutor;
   }
 
-  /**
-   * Connects to an agent that answers; the caller closes the connection. If an agent is slow,
-   * others are tried in parallel, and the first that answers is used. Waits for {@link
-   * AgentTimeouts#connect} at most, however many agents hang.
-   *
-   * @throws NoReachableAgentException if none answers in that time
-   */
-  public AgentSession openSession() {
-    var agents = answering();
-    if (agents.isEmpty()) {
-      throw new NoReachableAgentException("no agent answers");
-    }
-    var untried = new ConcurrentLinkedQueue<>(agents);
-    var failures = new AtomicInteger();
-    var first = new CompletableFuture<AgentSession>();
-    Runnable attempts =
-        () -> {
-          while (!first.isDone() && untried.poll() instanceof AgentConnection agent) {
-            try {
-              var session = new AgentSession(agent);
-              if (!first.complete(session)) {
-                session.close(); // Another agent was faster, or the deadline has passed.
-              }
-            } catch (RpcException e) {
-              agent.check();
-              if (failures.incrementAndGet() == agents.size()) {
-                first.completeExceptionally(
-                    new NoReachableAgentException(agent.agent().name() + ": " + e.getMessage()));
-              }
-            }
-          }
-        };
-    for (int i = 0; i < CONCURRENT_ATTEMPTS; i++) {
-      CompletableFuture.delayedExecutor(
-              HEAD_START.toMillis() * i, TimeUnit.MILLISECONDS, VIRTUAL_THREADS)
-          .execute(attempts);
-    }
-    var deadline = timeouts.connect().toMillis();
-    try {
-      return first.orTimeout(deadline, TimeUnit.MILLISECONDS).join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof NoReachableAgentException none
-          ? none
-          : new NoReachableAgentException("no agent answers within %d ms".formatted(deadline));
-    }
+  /** Sends events and queries. */
+  public AgentSessions sessions() {
+    return sessions;
   }
 
   /** Reads and changes the cluster's keys. */

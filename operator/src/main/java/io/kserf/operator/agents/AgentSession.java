@@ -1,6 +1,5 @@
 package io.kserf.operator.agents;
 
-import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
@@ -19,30 +18,38 @@ public final class AgentSession implements AutoCloseable {
   /** The reason of the condition if no alive member matches the target of a message. */
   public static final String NO_MATCHING_MEMBER = "NoMatchingMember";
 
-  private final AgentConnection connection;
+  private final String agent;
   private final RpcClient client;
-  private boolean usedByQuery;
+  private final Runnable release;
+  private boolean ownsConnection = true;
 
-  /** Connects to the agent. Throws {@link RpcException} if the agent cannot be reached. */
-  AgentSession(AgentConnection connection) {
-    this.connection = connection;
-    this.client = connection.newClient();
+  /**
+   * @param release takes the connection back
+   */
+  AgentSession(String agent, RpcClient client, Runnable release) {
+    this.agent = agent;
+    this.client = client;
+    this.release = release;
+  }
+
+  /** The name of the agent. */
+  public String agent() {
+    return agent;
   }
 
   /**
-   * Sends a user event.
+   * Sends a user event, unless the agent has recently sent an event with this ID.
    *
    * @throws RpcException if the agent refused the event or did not answer; in the latter case the
    *     event may have been sent
    */
-  public Receipt broadcast(String name, byte[] payload, boolean coalesce) {
-    client.userEvent(name, payload, coalesce);
+  public Receipt broadcast(String id, String name, byte[] payload, boolean coalesce) {
+    client.userEventOnce(id, name, payload, coalesce);
     return receipt(client.lamportTime());
   }
 
   private Receipt receipt(long lamportTime) {
-    return new Receipt(
-        connection.agent().name(), Instant.now().truncatedTo(ChronoUnit.MILLIS), lamportTime);
+    return new Receipt(agent, Instant.now().truncatedTo(ChronoUnit.MILLIS), lamportTime);
   }
 
   /**
@@ -61,7 +68,7 @@ public final class AgentSession implements AutoCloseable {
       throw ProblemException.temporary(
           NO_MATCHING_MEMBER,
           "agent %s sees no alive member that matches spec.memberSelector: the message is sent as soon as one matches"
-              .formatted(connection.agent().name()));
+              .formatted(agent));
     }
     return names;
   }
@@ -70,18 +77,20 @@ public final class AgentSession implements AutoCloseable {
    * Sends a query. The connection stays open until its responses are collected.
    *
    * @param expected names of the members that should acknowledge it
+   * @param ended is called when the query is over or lost; must not block
    * @throws RpcException as with {@link #broadcast}
    */
-  public RunningQuery ask(RpcQuery request, Set<String> expected) {
-    var query = RunningQuery.start(client, request, this::receipt, expected);
-    usedByQuery = true;
+  public RunningQuery ask(RpcQuery request, Set<String> expected, Runnable ended) {
+    var query = RunningQuery.start(client, request, this::receipt, expected, ended);
+    ownsConnection = false;
     return query;
   }
 
   @Override
   public void close() {
-    if (!usedByQuery) {
-      client.close();
+    if (ownsConnection) {
+      ownsConnection = false;
+      release.run();
     }
   }
 

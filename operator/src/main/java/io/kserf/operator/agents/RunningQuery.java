@@ -53,14 +53,19 @@ public final class RunningQuery implements AutoCloseable {
       RpcClient client,
       RpcQuery request,
       LongFunction<AgentSession.Receipt> receiptOf,
-      Set<String> expected) {
+      Set<String> expected,
+      Runnable ended) {
     var query = new RunningQuery(client, !request.event(), expected);
     client.query(request, query::received);
     var receipt = receiptOf.apply(client.lamportTime());
     synchronized (query) {
       query.receipt = receipt;
     }
-    client.onClosed(_ -> query.lost());
+    client.onClosed(
+        _ -> {
+          query.lost();
+          ended.run();
+        });
     query.closeIfOver();
     return query;
   }

@@ -49,9 +49,9 @@ final class HandlerWatches implements AutoCloseable {
             .withLabels(textOf(spec.podSelector()));
     pods =
         new WatchCache<>(
-                List.of(selected),
+                selected,
                 pod -> Optional.of(SelectedPod.of(pod, spec)).filter(it -> !it.isEnding()),
-                _ -> changed.run(),
+                changed,
                 podQuota,
                 JITTER)
             .start();
@@ -63,9 +63,9 @@ final class HandlerWatches implements AutoCloseable {
       configMaps.put(
           name,
           new WatchCache<>(
-                  List.of(named),
+                  named,
                   map -> Optional.of(ResourceNames.versionOf(map)),
-                  _ -> changed.run(),
+                  changed,
                   new Semaphore(1),
                   JITTER)
               .start());

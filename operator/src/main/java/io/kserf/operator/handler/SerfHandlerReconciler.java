@@ -3,6 +3,7 @@ package io.kserf.operator.handler;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Ignore;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.common.SecretRef;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
@@ -18,10 +19,9 @@ import io.kserf.operator.handler.ClusterHandlers.PodState;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.WebhookSecret;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.tenants.TenantController;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
-import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import io.kserf.rpc.protocol.HandlerSync;
 import java.net.HttpURLConnection;
@@ -44,7 +44,8 @@ import java.util.stream.Stream;
  * ConfigAnnouncer}, and reports in its status whether events reach the pods. If the API server does
  * not answer, the pods stay registered.
  */
-public final class SerfHandlerReconciler extends TenantController<SerfHandler, SerfHandlerStatus> {
+@Ignore
+public final class SerfHandlerReconciler extends TenantReconciler<SerfHandler, SerfHandlerStatus> {
   /**
    * Changes of the SerfCluster, the labels of the namespace, the signing Secret and the Nodes
    * trigger no reconciliation.
@@ -74,7 +75,7 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
   private final Map<ResourceID, Running> running = new ConcurrentHashMap<>();
 
   public SerfHandlerReconciler(AgentEventSource agents, NodeWatch nodes, Environment environment) {
-    super(SerfHandler.class, TenantLimits.HANDLERS, Fields.of("spec", "status"), environment);
+    super(new Kind<>(SerfHandler.class, SerfHandler::new, TenantLimits.HANDLERS), environment);
     this.nodes = nodes;
     eventRecorder = new EventRecorder(environment.settings().instance());
     registry = new HandlerRegistry(this, agents, environment.leadership(), clock);
@@ -85,16 +86,15 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
   }
 
   @Override
-  protected Duration reconcile(SerfHandler handler) {
+  protected Duration advance(SerfHandler handler) {
     var status = new HandlerStatusFactory(handler, clock.instant());
     List<PodState> pods;
     Duration nextAnnouncement;
     try {
-      SerfClusterLookup.requireWithAgents(
+      clusters.requireWithAgents(
           handler,
           handler.getSpec().clusterRef(),
-          "deliver events: set spec.clusterRef to another SerfCluster",
-          client);
+          "deliver events: set spec.clusterRef to another SerfCluster");
       var signingKey = signingKey(handler, client);
       var current = run(handler);
       pods = registry.put(handler, signingKey, withoutMarks(current.watches.pods()));
@@ -182,8 +182,8 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
 
   /** The agents keep their endpoints, so that pods get gossiped events while no operator runs. */
   @Override
-  protected void onStop(SerfHandler handler) {
-    close(handler);
+  protected void onStop() {
+    running.values().forEach(state -> close(state.handler));
   }
 
   /**

@@ -1,189 +1,111 @@
 package io.kserf.operator.messages;
 
-import static java.util.Comparator.comparing;
-import static java.util.function.Predicate.not;
-
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.messages.MessagePhase;
-import io.kserf.api.v1alpha1.messages.SerfEvent;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.operator.agents.AgentSession;
-import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.Problem;
-import io.kserf.operator.common.resources.ResourceNames;
-import java.time.Clock;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /**
- * Sends the SerfEvents of one namespace and cluster in creation order, and triggers each event when
- * its turn comes. An event that is <i>stuck</i> for a reason of its own delays only later events of
- * the same name, and only until its deadline. The same applies to an event that <i>may be
- * repeated</i>. Thread-safe.
+ * Decides which SerfEvents have to wait. Among the events of one namespace and cluster:
+ *
+ * <ol>
+ *   <li>Events are sent in the order of their creation.
+ *   <li>An event that is stuck, or that may be repeated, delays only later events of its name.
+ *   <li>An event is not sent while it could overtake an earlier event of its name.
+ *   <li>The gossiped events of one name are recorded as sent in order. After a crash, the next
+ *       operator therefore never repeats an old event without repeating the newer ones too.
+ * </ol>
+ *
+ * <p>Everything else happens in parallel. Pure.
  */
 final class EventOrder {
-  /**
-   * Creation timestamps have a resolution of one second. Ties are broken by the resource version
-   * that the operator saw first. Kubernetes guarantees since 1.35 that the versions of a kind
-   * increase.
-   */
-  static final Comparator<SerfEvent> CREATION_ORDER =
-      comparing((SerfEvent event) -> event.getMetadata().getCreationTimestamp())
-          .thenComparing(EventStatusTransitions::createdVersion, comparing(String::length))
-          .thenComparing(EventStatusTransitions::createdVersion)
-          .thenComparing(ResourceNames::nameOf);
+  /** The reason of an event that waits for its turn. */
+  static final String QUEUED = "Queued";
 
-  private static final String BEHIND_SAME_NAME = "QueuedBehindSameName";
+  private EventOrder() {}
 
-  /** The condition reasons that mark an event as stuck. */
-  private static final Set<String> STUCK =
-      Set.of(
-          Payload.NOT_FOUND,
-          AgentSession.NO_MATCHING_MEMBER,
-          StatusTransitions.NO_HANDLER,
-          BEHIND_SAME_NAME);
-
-  private final Function<String, List<SerfEvent>> events;
-  private final Consumer<ResourceID> trigger;
-  private final Predicate<SerfEvent> isSent;
-  private final Clock clock;
-
-  /** UIDs of events that count as stuck because their reconciliation failed. */
-  private final Set<String> failedEvents = ConcurrentHashMap.newKeySet();
-
-  /**
-   * @param events returns the unfinished SerfEvents of a namespace
-   * @param trigger requests a reconciliation
-   * @param isSent whether later events can no longer overtake an event, although its status is not
-   *     final
-   */
-  EventOrder(
-      Function<String, List<SerfEvent>> events,
-      Consumer<ResourceID> trigger,
-      Predicate<SerfEvent> isSent,
-      Clock clock) {
-    this.trigger = trigger;
-    this.events = events;
-    this.isSent = isSent;
-    this.clock = clock;
+  /** How far an unfinished event has come. */
+  enum Stage {
+    UNSENT,
+    /** It cannot be sent, for a reason of its own. */
+    STUCK,
+    /** It has a target, and is sent again if its agent stops before the members acknowledge it. */
+    REPEATABLE,
+    /** It is gossiped, and has not reached all agents. */
+    SPREADING,
+    SENT
   }
 
-  /** Why the event has to wait for an earlier one; empty if it is this event's turn. */
-  Optional<Problem> blockedBy(SerfEvent event) {
-    failedEvents.remove(event.getMetadata().getUid());
-    var earlier =
-        othersWaiting(event)
-            .filter(other -> CREATION_ORDER.compare(other, event) < 0)
-            .sorted(CREATION_ORDER)
-            .toList();
-    return behind(
-            earlier.stream().filter(other -> isStuck(other) && haveSameName(other, event)),
-            BEHIND_SAME_NAME,
-            "has the same spec.name and cannot be sent yet: fix or delete it")
-        .or(
-            () ->
+  /**
+   * An unfinished event.
+   *
+   * @param object the name of the SerfEvent
+   * @param name the name of the user event
+   * @param needsRecord whether it was gossiped, and its status does not say so yet
+   */
+  record Item(String object, String name, Stage stage, boolean needsRecord) {}
+
+  /**
+   * Returns why events wait, by the names of their objects. An event that is sent already waits
+   * with its status.
+   *
+   * @param events in the order of their creation
+   */
+  static Map<String, Problem> blockers(List<Item> events) {
+    var blockers = new HashMap<String, Problem>();
+    Problem behindUnsent = null;
+    var behindStuck = new HashMap<String, Problem>();
+    var behindSpreading = new HashMap<String, Problem>();
+    var behindUnrecorded = new HashMap<String, Problem>();
+    for (var event : events) {
+      var name = event.name().equals("undrain") ? "drain" : event.name(); // One undoes the other.
+      Problem blocker;
+      if (event.stage() != Stage.UNSENT && event.stage() != Stage.STUCK) {
+        blocker = behindUnrecorded.get(name);
+      } else if (behindStuck.containsKey(name)) {
+        blocker = behindStuck.get(name);
+      } else {
+        blocker = behindUnsent != null ? behindUnsent : behindSpreading.get(name);
+      }
+      if (blocker != null) {
+        blockers.put(event.object(), blocker);
+      }
+
+      switch (event.stage()) {
+        case UNSENT -> {
+          if (behindUnsent == null && !behindStuck.containsKey(name)) {
+            behindUnsent = behind(event, QUEUED, "is sent first");
+          }
+        }
+        case STUCK ->
+            behindStuck.putIfAbsent(
+                name,
                 behind(
-                    repeatableBefore(event),
-                    BEHIND_SAME_NAME,
-                    "has the same spec.name and waits for the acknowledgements of its members"))
-        .or(() -> behind(earlier.stream().filter(not(this::isStuck)), "Queued", "is sent first"));
-  }
-
-  private static Optional<Problem> behind(Stream<SerfEvent> blockers, String reason, String why) {
-    return blockers
-        .map(
-            first ->
-                "SerfEvent %s was created before this one and %s"
-                    .formatted(ResourceNames.nameOf(first), why))
-        .map(message -> Problem.temporary(reason, message))
-        .findFirst();
-  }
-
-  /**
-   * A gossiped event with a target is sent again if its agent or the operator stops before the
-   * members have acknowledged it. The repeat would arrive after a later event.
-   */
-  private Stream<SerfEvent> repeatableBefore(SerfEvent event) {
-    return othersUnfinished(event)
-        .filter(other -> haveSameName(other, event) && CREATION_ORDER.compare(other, event) < 0)
-        .filter(other -> !other.getSpec().memberSelector().matchesAll())
-        .filter(other -> EventStatusTransitions.statusOf(other).phase() == MessagePhase.SENDING);
-  }
-
-  /** Triggers the events that waited for this event, which no longer has to be sent. */
-  void onSent(SerfEvent event) {
-    triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
-    triggerFirst(
-        othersWaiting(event).filter(other -> isStuck(other) && haveSameName(other, event)));
-  }
-
-  /** Triggers the events that the new status of this event unblocks. */
-  void onStatus(SerfEvent event) {
-    if (isSent.test(event)) {
-      onSent(event);
-    } else if (isStuck(event)) {
-      triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
+                    event,
+                    "QueuedBehindSameName",
+                    "has the same spec.name and cannot be sent yet: fix or delete it"));
+        case REPEATABLE ->
+            behindStuck.putIfAbsent(
+                name,
+                behind(
+                    event,
+                    QUEUED,
+                    "has the same spec.name and waits for the acknowledgements of its members"));
+        case SPREADING ->
+            behindSpreading.putIfAbsent(
+                name,
+                behind(event, QUEUED, "has the same spec.name and is on its way to the agents"));
+        case SENT -> {}
+      }
+      if (event.needsRecord()) {
+        behindUnrecorded.putIfAbsent(name, behind(event, QUEUED, "is recorded first"));
+      }
     }
+    return blockers;
   }
 
-  /** Treats an event as stuck after its reconciliation has failed. */
-  void onError(SerfEvent event) {
-    if (failedEvents.add(event.getMetadata().getUid())) {
-      triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
-    }
-  }
-
-  private void triggerFirst(Stream<SerfEvent> candidates) {
-    candidates.min(CREATION_ORDER).map(ResourceID::fromResource).ifPresent(trigger);
-  }
-
-  /** Other events of the same namespace and cluster that are still to be sent. */
-  private Stream<SerfEvent> othersWaiting(SerfEvent event) {
-    return othersUnfinished(event).filter(not(isSent));
-  }
-
-  private Stream<SerfEvent> othersUnfinished(SerfEvent event) {
-    var cluster = event.getSpec().clusterRef().from(event);
-    var now = clock.instant();
-    return events.apply(event.getMetadata().getNamespace()).stream()
-        .filter(other -> !isFinal(EventStatusTransitions.statusOf(other)))
-        .filter(other -> other.getSpec().clusterRef().from(other).equals(cluster))
-        .filter(
-            other -> !Objects.equals(other.getMetadata().getUid(), event.getMetadata().getUid()))
-        .filter(other -> now.isBefore(MessageSender.deadlineOf(other)));
-  }
-
-  private boolean isStuck(SerfEvent event) {
-    return failedEvents.contains(event.getMetadata().getUid())
-        || isStuck(EventStatusTransitions.statusOf(event));
-  }
-
-  private static boolean isStuck(SerfEventStatus status) {
-    return status
-        .condition(Conditions.READY)
-        .filter(ready -> STUCK.contains(ready.reason()))
-        .isPresent();
-  }
-
-  private static boolean isFinal(SerfEventStatus status) {
-    return status.phase() != null && status.phase().isFinal();
-  }
-
-  private static boolean haveSameName(SerfEvent one, SerfEvent other) {
-    return one.getSpec().name().equals(other.getSpec().name());
-  }
-
-  /** Triggers the events that waited for an event that was deleted or has finished. */
-  void forget(SerfEvent event) {
-    failedEvents.remove(event.getMetadata().getUid());
-    onSent(event);
+  private static Problem behind(Item event, String reason, String why) {
+    return Problem.temporary(
+        reason, "SerfEvent " + event.object() + " was created before this one and " + why);
   }
 }

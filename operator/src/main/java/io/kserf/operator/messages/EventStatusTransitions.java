@@ -9,25 +9,16 @@ import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.common.resources.Problem;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.Optional;
 
 /** The transitions of a SerfEvent's status. Pure. */
 final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
-  private final String createdVersion;
 
-  EventStatusTransitions(SerfEvent event, Instant now) {
-    super(statusOf(event), statusOf(event).attempts(), event.getMetadata().getGeneration(), now);
-    this.createdVersion = createdVersion(event);
+  EventStatusTransitions(SerfEvent event, int attempts, Instant now) {
+    super(statusOf(event), attempts, event.getMetadata().getGeneration(), now);
   }
 
   static SerfEventStatus statusOf(SerfEvent event) {
     return Objects.requireNonNullElse(event.getStatus(), SerfEventStatus.empty());
-  }
-
-  /** The resource version that orders events created in the same second. It never changes. */
-  static String createdVersion(SerfEvent event) {
-    return Optional.ofNullable(statusOf(event).createdVersion())
-        .orElseGet(() -> Objects.requireNonNullElse(event.getMetadata().getResourceVersion(), ""));
   }
 
   @Override
@@ -42,14 +33,6 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
             ? MessagePhase.DELIVERING
             : MessagePhase.PENDING)
         .conditions(notSent(problem))
-        .build();
-  }
-
-  @Override
-  SerfEventStatus sending() {
-    return next(MessagePhase.SENDING)
-        .attempts(attempts + 1)
-        .conditions(notSent(Problem.temporary("Sending", "the event is being handed to an agent")))
         .build();
   }
 
@@ -140,7 +123,6 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
   private SerfEventStatusBuilder next(MessagePhase phase) {
     return SerfEventStatusBuilder.builder(previous)
         .observedGeneration(generation)
-        .createdVersion(createdVersion)
         .phase(phase)
         .attempts(attempts);
   }

@@ -1,37 +1,42 @@
 package io.kserf.operator.messages;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
+import io.javaoperatorsdk.operator.api.config.informer.FieldSelectorBuilder;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
 import io.kserf.healing.actions.steps.Environment;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.common.resources.Problem;
-import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.resources.ProblemException;
+import io.kserf.operator.common.resources.TenantLimits;
+import io.kserf.operator.common.util.Durations;
+import io.kserf.operator.common.util.Enums;
 import io.kserf.operator.handler.HandlerRegistry;
-import io.kserf.operator.kubernetes.tenants.TenantController;
-import io.kserf.operator.kubernetes.watches.Fields;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * The life cycle of a SerfEvent or SerfQuery: once it has a final status, it leaves the operator's
- * memory. It returns only to be deleted after its time to live.
- *
- * <p>A backup tool drops the status and assigns a new UID. So the first status is followed by the
- * annotation {@value #ORIGINAL}, and an object with its name and another UID is never sent. That
- * also holds if the message was unfinished in the backup, because it may have been sent afterwards.
+ * The life cycle of a SerfEvent or SerfQuery. Once it has a final status, it no longer matches the
+ * selector of the watch, and so leaves the operator's memory.
  *
  * @param <P> the kind
  * @param <S> its status
  */
 abstract class MessageReconciler<
         P extends CustomResource<? extends MessageSpec, S>, S extends HasConditions>
-    extends TenantController<P, S> {
-  static final String ORIGINAL = "kserf.io/original";
+    extends TenantReconciler<P, S> {
+  /** The reason if the API server refuses the annotations, without which nothing is sent. */
+  static final String CANNOT_ANNOTATE = "CannotAnnotate";
 
-  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
   private static final Duration FREQUENT_RETRIES_FOR = Duration.ofMinutes(1);
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration LATER_RETRY_INTERVAL = Duration.ofSeconds(4);
@@ -43,89 +48,112 @@ abstract class MessageReconciler<
   private static final Duration PATIENCE_AT_LIMIT = Duration.ofSeconds(10);
 
   final MessageSender<P, S> sender;
+  private final ExpiredMessages<P> expiredMessages;
 
   MessageReconciler(
       Class<P> type,
+      Supplier<P> newObject,
       int limit,
       AgentEventSource agents,
       HandlerRegistry registry,
       Environment environment) {
-    super(
-        type, limit, Fields.of("metadata.annotations." + ORIGINAL, "spec", "status"), environment);
-    sender = new MessageSender<>(this, agents, registry, client, clock);
+    super(new Kind<>(type, newObject, limit, MessageAnnotations.ALL, unfinished()), environment);
+    sender = new MessageSender<>(this, agents, registry, environment);
+    expiredMessages =
+        new ExpiredMessages<>(
+            type,
+            message -> transitions(message).expiry(message.getSpec().ttlAfterFinished()),
+            environment);
+  }
+
+  private static FieldSelector unfinished() {
+    var selector = new FieldSelectorBuilder();
+    for (var phase : MessagePhase.values()) {
+      if (phase.isFinal()) {
+        selector.withoutField("status.phase", Enums.nameOf(phase));
+      }
+    }
+    return selector.build();
   }
 
   abstract StatusTransitions<S> transitions(P message);
 
-  /** Why a valid message has to wait for another, if it does. */
+  /** Why a message has to wait for another, before it is sent or before its status is written. */
   Optional<Problem> blockerOf(P message) {
     return Optional.empty();
   }
 
-  /** Sends an unfinished message if it can, and writes its new status. */
-  void advance(P message) {
-    sender.advance(message);
-  }
-
   @Override
-  protected Duration reconcile(P message) {
+  protected Duration advance(P message) {
     if (transitions(message).isOver()) {
-      if (!expiry(message).isAfter(clock.instant())) {
-        client.resource(message).lockResourceVersion().delete();
-      } else {
-        writeStatus(message, message.getStatus());
-      }
-      return LATER_RETRY_INTERVAL;
+      return LATER_RETRY_INTERVAL; // The watch is about to remove it.
     }
-    if (hasBacklog(message.getMetadata().getNamespace())) {
-      sender
-          .sent(message)
-          .filter(sent -> sent.receipt().isPresent())
-          .filter(sent -> clock.instant().isAfter(sent.sendTime().plus(PATIENCE_AT_LIMIT)))
-          .ifPresent(sent -> sent.delivery().abandon());
-    }
-    if (isRestored(message)) {
+    if (MessageAnnotations.isRestored(message)) {
       writeStatus(message, transitions(message).skipped());
     } else {
-      advance(message);
+      abandonIfInTheWay(message);
+      sender.advance(message);
     }
-    if (sender.sent(message).isPresent()) {
-      return PROGRESS_INTERVAL;
-    }
-    // The retry interval grows, because each check costs API server requests.
-    return clock.instant().isBefore(MessageSender.createdAt(message).plus(FREQUENT_RETRIES_FOR))
-        ? FIRST_RETRY_INTERVAL
-        : LATER_RETRY_INTERVAL;
+    return nextCheckOf(message);
   }
 
+  private void abandonIfInTheWay(P message) {
+    var sent = sender.sent(message).orElse(null);
+    if (sent != null
+        && sent.receipt().isPresent()
+        && hasBacklog(message.getMetadata().getNamespace())
+        && clock.instant().isAfter(sent.sendTime().plus(PATIENCE_AT_LIMIT))) {
+      sent.delivery().abandon();
+    }
+  }
+
+  /**
+   * Each check costs requests, so old messages and those in a long queue are checked less often.
+   */
+  private Duration nextCheckOf(P message) {
+    var now = clock.instant();
+    var sent = sender.sent(message);
+    if (sent.isPresent() && sent.get().isRecent(now)) {
+      return SentMessage.USUAL_TIME;
+    }
+    boolean isRecent =
+        sent.isPresent()
+            || now.isBefore(MessageSender.createdAt(message).plus(FREQUENT_RETRIES_FOR));
+    return (isRecent ? FIRST_RETRY_INTERVAL : LATER_RETRY_INTERVAL)
+        .plus(
+            TenantLimits.PACE.multipliedBy(
+                withinLimitUpTo(ResourceID.fromResource(message)).size()));
+  }
+
+  /**
+   * Writes the {@link MessageAnnotations}, and returns the updated message.
+   *
+   * @throws ProblemException if the API server refuses them
+   */
+  P recordAttempts(P message, int attempts, String agent) {
+    try {
+      return annotate(message, MessageAnnotations.of(message, attempts, agent));
+    } catch (KubernetesClientException e) {
+      throw ProblemException.temporary(
+          CANNOT_ANNOTATE, ApiServerErrors.problemOrRethrow(e, message.getKind()).message());
+    }
+  }
+
+  /** A message is annotated before its first status, which changes its resource version. */
   @Override
   protected P writeStatus(P message, S status) {
-    var written = super.writeStatus(message, status);
-    return !isAnnotated(written) ? annotate(written, ORIGINAL, nameAndUid(written)) : written;
-  }
-
-  private static String nameAndUid(HasMetadata message) {
-    return ResourceNames.nameOf(message) + "/" + message.getMetadata().getUid();
-  }
-
-  /** A copy with another name is a new message, and gets a new annotation. */
-  private static boolean isAnnotated(HasMetadata message) {
-    return ResourceNames.annotation(message, ORIGINAL)
-        .startsWith(ResourceNames.nameOf(message) + "/");
-  }
-
-  private static boolean isRestored(HasMetadata message) {
-    return isAnnotated(message)
-        && !ResourceNames.annotation(message, ORIGINAL).equals(nameAndUid(message));
+    try {
+      return super.writeStatus(
+          MessageAnnotations.isAnnotated(message) ? message : recordAttempts(message, 0, ""),
+          status);
+    } catch (ProblemException _) {
+      return super.writeStatus(message, status); // The status reports the refusal.
+    }
   }
 
   @Override
-  protected Instant dueAt(P message) {
-    return transitions(message).isOver() && isAnnotated(message) ? expiry(message) : Instant.EPOCH;
-  }
-
-  private Instant expiry(P message) {
-    return transitions(message).expiry(message.getSpec().ttlAfterFinished()).orElse(Instant.MAX);
+  protected long sequenceOf(P message) {
+    return MessageAnnotations.createdVersion(message);
   }
 
   @Override
@@ -135,12 +163,15 @@ abstract class MessageReconciler<
   }
 
   @Override
-  protected boolean needsOnlyHousekeeping(P message) {
-    return transitions(message).isOver() || isRestored(message);
+  protected void forget(P message) {
+    sender.end(message);
+    if (message.getSpec().ttlAfterFinished() instanceof String timeToLive) {
+      expiredMessages.schedule(clock.instant().plus(Durations.parse(timeToLive)));
+    }
   }
 
   @Override
-  protected void forget(P message) {
-    sender.end(message);
+  protected List<EventSource<?, P>> eventSources() {
+    return List.of(expiredMessages);
   }
 }

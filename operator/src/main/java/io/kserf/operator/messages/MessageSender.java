@@ -30,6 +30,7 @@ import io.kserf.operator.handler.ClusterHandlers;
 import io.kserf.operator.handler.Delivery;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
@@ -54,17 +55,20 @@ import org.slf4j.LoggerFactory;
  * Sends the SerfEvents or the SerfQueries, and follows each message until its outcome is known.
  *
  * <ol>
- *   <li>The status is set to sending. If another operator has written the status meanwhile, this
- *       fails, and nothing is sent.
+ *   <li>The message is <i>claimed</i>: the attempt is recorded in its {@link MessageAnnotations}.
+ *       If another operator has claimed it meanwhile, this fails, and nothing is sent. An event is
+ *       claimed while it waits for its turn.
  *   <li>If the message is in the namespace of its SerfCluster, an agent gossips it. A message of
  *       another namespace is never gossiped, so no member, script or pod outside that namespace can
  *       see it or mistake it for a message of the cluster.
  *   <li>A {@link Delivery} hands the message to the agents whose pods or scripts handle it, and
  *       collects the results. An agent that also gets the gossiped copy delivers the message once.
+ *   <li>The outcome is written to the status. Progress is written only if the message takes long.
  * </ol>
  *
  * <p>After a crash, the next operator continues the delivery of an event if the status says that it
- * was sent. It sends any other unfinished message again, and counts the repeat.
+ * was sent. It sends any other unfinished message again, and counts the repeat. The agent that has
+ * gossiped an event recognizes the repeat by its UID, and only returns the first Lamport time.
  *
  * @param <P> the kind
  * @param <S> its status
@@ -83,10 +87,18 @@ final class MessageSender<
   private final HandlerRegistry registry;
   private final MessageReconciler<P, S> reconciler;
   private final KubernetesClient client;
+  private final SerfClusterLookup clusters;
   private final Clock clock;
+
+  /** The UIDs of the messages whose last recorded attempt this operator has yet to make. */
+  private final Set<String> claimed = ConcurrentHashMap.newKeySet();
 
   /** By UID. A message stays until its final status is written, so that it is not sent twice. */
   private final Map<String, SentMessage> sent = new ConcurrentHashMap<>();
+
+  /** A message that can be sent when its turn comes. */
+  private record Valid(
+      byte[] payload, MemberMatcher matcher, SerfCluster cluster, AgentConnections agents) {}
 
   /** A validated message, together with everything that is needed to send it. */
   private record Outgoing(
@@ -108,21 +120,33 @@ final class MessageSender<
       MessageReconciler<P, S> reconciler,
       AgentEventSource agents,
       HandlerRegistry registry,
-      KubernetesClient client,
-      Clock clock) {
+      TenantReconciler.Environment environment) {
     this.reconciler = reconciler;
     this.agents = agents;
     this.registry = registry;
-    this.client = client;
-    this.clock = clock;
+    client = environment.client();
+    clusters = environment.clusters();
+    clock = environment.clock();
   }
 
   Optional<SentMessage> sent(P resource) {
     return Optional.ofNullable(sent.get(resource.getMetadata().getUid()));
   }
 
+  int attemptsOf(P resource) {
+    int recorded = MessageAnnotations.attempts(resource);
+    return isClaimed(resource) ? recorded - 1 : recorded;
+  }
+
+  /** {@code kubectl replace} removes the annotations, and with them the claim. */
+  private boolean isClaimed(P resource) {
+    return claimed.contains(resource.getMetadata().getUid())
+        && MessageAnnotations.attempts(resource) > 0;
+  }
+
   /** Stops following a message: its outcome is in the status, or is no longer needed. */
   void end(P resource) {
+    claimed.remove(resource.getMetadata().getUid());
     Optional.ofNullable(sent.remove(resource.getMetadata().getUid())).ifPresent(SentMessage::close);
   }
 
@@ -137,14 +161,19 @@ final class MessageSender<
 
   /** Sends an unfinished message if it is unsent and can be sent, and writes its new status. */
   void advance(P resource) {
-    if (sent(resource).orElse(null) instanceof SentMessage message) {
-      writeProgress(resource, message);
+    var following = sent(resource);
+    if (following.isPresent()) {
+      writeProgress(resource, following.get());
       return;
     }
     var transitions = transitions(resource);
     try {
       requireBeforeDeadline(resource);
-      send(resource, prepare(resource));
+      var exhausted = transitions.outOfAttempts();
+      if (exhausted.isPresent()) {
+        throw new Unsendable(exhausted.get().reason(), exhausted.get().message());
+      }
+      sendInTurn(resource, validate(resource));
     } catch (Unsendable e) {
       reconciler.writeStatus(resource, transitions.failed(e.problem()));
     } catch (ProblemException e) {
@@ -167,13 +196,14 @@ final class MessageSender<
   }
 
   /** Reads and checks everything, and sends nothing. */
-  private Outgoing prepare(P resource) {
+  private Valid validate(P resource) {
     var spec = resource.getSpec();
     var ref = spec.clusterRef().from(resource);
-    var namespace = resource.getMetadata().getNamespace();
-    boolean isGossiped = namespace.equals(ref.namespace());
+
     var matcher = matcherOf(resource);
-    if (!isGossiped && spec instanceof SerfEventSpec && RESERVED_EVENTS.contains(spec.name())) {
+    if (!isGossiped(resource)
+        && spec instanceof SerfEventSpec
+        && RESERVED_EVENTS.contains(spec.name())) {
       throw new Unsendable(
           "ReservedName",
           "only the namespace of the SerfCluster may send the event %s: choose another spec.name"
@@ -184,11 +214,10 @@ final class MessageSender<
     try {
       payload = payloadOf(resource);
       cluster =
-          SerfClusterLookup.requireWithAgents(
+          clusters.requireWithAgents(
               resource,
               spec.clusterRef(),
-              "send the message: recreate it with another spec.clusterRef",
-              client);
+              "send the message: recreate it with another spec.clusterRef");
     } catch (KubernetesClientException e) {
       throw new ProblemException(ApiServerErrors.problemOrRethrow(e, resource.getKind()));
     }
@@ -201,9 +230,52 @@ final class MessageSender<
                     new NoReachableAgentException(
                         "no agent of SerfCluster %s answers: the %s is sent as soon as one does"
                             .formatted(ref.name(), noun(resource))));
-    if (reconciler.blockerOf(resource).orElse(null) instanceof Problem blocker) {
-      throw new ProblemException(blocker);
+    return new Valid(payload, matcher, cluster, connections);
+  }
+
+  private boolean isGossiped(P resource) {
+    return resource
+        .getMetadata()
+        .getNamespace()
+        .equals(resource.getSpec().clusterRef().from(resource).namespace());
+  }
+
+  /** A queued message gets a status only if it is still queued at its next check. */
+  private void sendInTurn(P resource, Valid valid) {
+    var blocker = reconciler.blockerOf(resource);
+    if (blocker.isEmpty()) {
+      send(resource, chooseReceivers(resource, valid));
+    } else if (!blocker.get().reason().equals(EventOrder.QUEUED) || isClaimed(resource)) {
+      throw new ProblemException(blocker.get());
+    } else if (sentBefore(resource).isEmpty()) {
+      claim(
+          resource,
+          isGossiped(resource)
+              ? valid.agents().sessions().preferredAgent(MessageAnnotations.agent(resource))
+              : "");
     }
+  }
+
+  private P claim(P resource, String agent) {
+    if (isClaimed(resource)) {
+      return resource;
+    }
+    var updated = reconciler.recordAttempts(resource, attemptsOf(resource) + 1, agent);
+    claimed.add(resource.getMetadata().getUid());
+    return updated;
+  }
+
+  private P startAttempt(P resource, String agent) {
+    var updated = claim(resource, agent);
+    claimed.remove(resource.getMetadata().getUid());
+    return updated;
+  }
+
+  private Outgoing chooseReceivers(P resource, Valid valid) {
+    var spec = resource.getSpec();
+    var ref = spec.clusterRef().from(resource);
+    var namespace = resource.getMetadata().getNamespace();
+    boolean isGossiped = isGossiped(resource);
     var handlers =
         registry
             .ifLoaded(ref, namespace)
@@ -220,20 +292,20 @@ final class MessageSender<
             spec instanceof SerfQuerySpec,
             isGossiped ? "" : namespace,
             spec.name(),
-            payload,
+            valid.payload(),
             0,
             coalesce);
-    var reports = connections.reports();
+    var reports = valid.agents().reports();
     var plan =
         handlers.plan(
             message,
-            spec.memberSelector().matchesAll() ? _ -> true : nodesOf(matcher, reports),
-            scriptNodes(message, cluster, reports),
+            spec.memberSelector().matchesAll() ? _ -> true : nodesOf(valid.matcher(), reports),
+            scriptNodes(message, valid.cluster(), reports),
             sentBefore(resource).map(SerfEventStatus::sendTime));
     if (!isGossiped && !plan.hasReceivers() && sentBefore(resource).isEmpty()) {
       throw new ProblemException(noHandler(resource, plan));
     }
-    return new Outgoing(message, plan, connections, handlers);
+    return new Outgoing(message, plan, valid.agents(), handlers);
   }
 
   private MemberMatcher matcherOf(P resource) {
@@ -312,7 +384,8 @@ final class MessageSender<
   }
 
   private void send(P resource, Outgoing outgoing) {
-    if (sentBefore(resource).orElse(null) instanceof SerfEventStatus before) {
+    var before = sentBefore(resource).orElse(null);
+    if (before != null) {
       var sendTime = Objects.requireNonNull(before.sendTime());
       var receipt =
           Optional.ofNullable(before.lamportTime())
@@ -321,11 +394,13 @@ final class MessageSender<
                       new AgentSession.Receipt(String.valueOf(before.sentBy()), sendTime, time));
       deliver(resource, outgoing, sendTime, receipt, Optional.empty());
     } else if (!outgoing.message().namespace().isEmpty()) {
-      var updated = reconciler.writeStatus(resource, transitions(resource).sending());
+      var updated = startAttempt(resource, "");
       var sendTime = clock.instant().truncatedTo(ChronoUnit.MILLIS);
       deliver(updated, outgoing, sendTime, Optional.empty(), Optional.empty());
     } else {
-      try (var session = outgoing.agents().openSession()) {
+      // Only a repeat needs the recorded agent, which may have stopped answering since the claim.
+      var previousAgent = attemptsOf(resource) > 0 ? MessageAnnotations.agent(resource) : "";
+      try (var session = outgoing.agents().sessions().open(previousAgent)) {
         gossip(resource, outgoing, session);
       }
     }
@@ -335,14 +410,23 @@ final class MessageSender<
     var message = outgoing.message();
     var request = queryOf(resource.getSpec(), message.payload());
     var expected = request.map(session::matchingMembers).orElse(Set.of());
-    var updated = reconciler.writeStatus(resource, transitions(resource).sending());
+    var updated = startAttempt(resource, session.agent());
     try {
-      var query = request.map(asked -> session.ask(asked, expected));
+      var query =
+          request.map(
+              asked ->
+                  session.ask(
+                      asked,
+                      expected,
+                      () -> reconciler.trigger(ResourceID.fromResource(resource))));
       var receipt =
           query
               .map(RunningQuery::receipt)
               .orElseGet(
-                  () -> session.broadcast(message.name(), message.payload(), message.coalesce()));
+                  () ->
+                      session.broadcast(
+                          message.uid(), message.name(), message.payload(), message.coalesce()));
+      session.close(); // The next event needs the connection while this status is being written.
       deliver(updated, outgoing, receipt.sendTime(), Optional.of(receipt), query);
     } catch (RpcException e) {
       LOG.warn("{} {}: {}", updated.getKind(), ResourceNames.pathOf(updated), messageOf(e));
@@ -427,7 +511,8 @@ final class MessageSender<
       var why =
           "the connection to agent %s was lost".formatted(message.receipt().orElseThrow().sentBy());
       reconciler.writeStatus(resource, transitions(resource).unknownOutcome(why));
-    } else {
+    } else if (reconciler.blockerOf(resource).isEmpty()
+        && progress.isWorthWriting(clock.instant())) {
       reconciler.writeStatus(resource, transitions(resource).progress(progress));
     }
   }

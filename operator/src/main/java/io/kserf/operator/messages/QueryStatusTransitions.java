@@ -35,8 +35,8 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   /** The maximum total size of the responses in a status. */
   private static final int MAX_RESPONSE_BYTES = 32 << 10;
 
-  QueryStatusTransitions(SerfQuery query, Instant now) {
-    super(statusOf(query), statusOf(query).attempts(), query.getMetadata().getGeneration(), now);
+  QueryStatusTransitions(SerfQuery query, int attempts, Instant now) {
+    super(statusOf(query), attempts, query.getMetadata().getGeneration(), now);
   }
 
   private static SerfQueryStatus statusOf(SerfQuery query) {
@@ -48,7 +48,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
     return previous.phase() != null && previous.phase().isFinal();
   }
 
-  /** Why the query is not sent again; empty if it has attempts left. */
+  @Override
   Optional<Problem> outOfAttempts() {
     return attempts < MAX_ATTEMPTS
         ? Optional.empty()
@@ -62,14 +62,6 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   @Override
   SerfQueryStatus waiting(Problem problem) {
     return next(MessagePhase.PENDING).conditions(notSent(problem)).build();
-  }
-
-  @Override
-  SerfQueryStatus sending() {
-    return next(MessagePhase.SENDING)
-        .attempts(attempts + 1)
-        .conditions(notSent(Problem.temporary("Sending", "the query is being handed to an agent")))
-        .build();
   }
 
   @Override

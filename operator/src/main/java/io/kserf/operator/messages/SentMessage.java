@@ -4,6 +4,7 @@ import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.agents.RunningQuery;
 import io.kserf.operator.handler.Delivery;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,12 +20,26 @@ record SentMessage(
     Optional<AgentSession.Receipt> receipt,
     Optional<RunningQuery> query,
     Delivery delivery) {
+  /** Most messages finish within this time, and so need no status before their outcome. */
+  static final Duration USUAL_TIME = Duration.ofSeconds(1);
+
+  /** Gossip has reached the agents after this time, even if the operator has not. */
+  private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
+
   /** The responses so far. */
   record Progress(
       Instant sendTime,
       Optional<AgentSession.Receipt> receipt,
       Optional<QueryProgress> members,
       Delivery.Progress handlers) {
+    /** Whether the message has finished, or is known to take long. */
+    boolean isWorthWriting(Instant now) {
+      boolean isOver = handlers.isOver() && !areMembersIn(QueryProgress.State.RUNNING);
+      boolean hasFailures =
+          handlers.results().map(results -> !results.failures().isEmpty()).orElse(false);
+      return isOver || hasFailures || !now.isBefore(sendTime.plus(USUAL_TIME));
+    }
+
     boolean areMembersIn(QueryProgress.State state) {
       return members.filter(progress -> progress.state() == state).isPresent();
     }
@@ -33,6 +48,18 @@ record SentMessage(
   Progress progress(Instant now) {
     return new Progress(
         sendTime, receipt, query.map(RunningQuery::progress), delivery.progress(now));
+  }
+
+  boolean isRecent(Instant now) {
+    return now.isBefore(sendTime.plus(SPREAD_TIME));
+  }
+
+  /**
+   * Gossip keeps no order, so a gossiped message must first be in the queues of the agents that
+   * handle it.
+   */
+  boolean canBeOvertaken(Instant now) {
+    return receipt.isPresent() && isRecent(now) && !delivery.hasReachedAgents();
   }
 
   void close() {

@@ -9,7 +9,6 @@ import io.kserf.operator.common.util.Durations;
 import io.kserf.operator.handler.Delivery;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +32,9 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   final @Nullable Long generation;
   private final Instant now;
 
-  StatusTransitions(
-      S previous, @Nullable Integer attempts, @Nullable Long generation, Instant now) {
+  StatusTransitions(S previous, int attempts, @Nullable Long generation, Instant now) {
     this.previous = previous;
-    this.attempts = Objects.requireNonNullElse(attempts, 0);
+    this.attempts = attempts;
     this.generation = generation;
     this.now = now;
   }
@@ -47,8 +45,10 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   /** The status of a message that cannot be handed to an agent yet. */
   abstract S waiting(Problem problem);
 
-  /** The status to write just before the message is handed to an agent. */
-  abstract S sending();
+  /** Why the message is not sent again; empty if it has attempts left. */
+  Optional<Problem> outOfAttempts() {
+    return Optional.empty();
+  }
 
   /** The status of a message that may or may not have been sent, and will be sent again. */
   abstract S unknownOutcome(String why);
@@ -90,7 +90,7 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   final List<Condition> notSentAgain() {
     var message =
         "this object was restored, and the original may have been sent: to send it again, create it with another name or without the annotation "
-            + MessageReconciler.ORIGINAL;
+            + MessageAnnotations.ORIGINAL;
     return conditions().setReady("Restored", message).setUnknown(DELIVERED, "Restored", "").list();
   }
 

@@ -5,26 +5,31 @@ import io.javaoperatorsdk.operator.api.config.ExecutorServiceManager;
 import io.javaoperatorsdk.operator.health.InformerWrappingEventSourceHealthIndicator;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.Event;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.kubernetes.OperatorSettings;
-import io.kserf.operator.kubernetes.tenants.TenantController;
+import io.kserf.operator.kubernetes.tenants.TenantControllers;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
+import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import io.kserf.operator.messages.SerfEventReconciler;
 import io.kserf.operator.messages.SerfQueryReconciler;
 import io.kserf.operator.service.SerfServiceReconciler;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /**
  * Starts and stops the controllers. The SDK's own {@link Operator#start} cannot do this: with its
@@ -44,10 +49,10 @@ public final class Controllers {
 
   private final Operator operator;
   private final List<Controller<?>> all;
-  private final List<TenantController<?, ?>> ofTenants;
+  private final TenantControllers ofTenants;
   private final ExecutorServiceManager executors;
 
-  /** The SDK's reconcilers must be registered already. */
+  /** The reconcilers of SerfClusters and of healing must be registered already. */
   public Controllers(
       Operator operator,
       OperatorSettings settings,
@@ -62,16 +67,24 @@ public final class Controllers {
             .toList();
     executors = operator.getConfigurationService().getExecutorServiceManager();
     var metrics = operator.getConfigurationService().getMetrics();
+    var client = operator.getKubernetesClient();
     var environment =
-        new TenantController.Environment(
-            operator.getKubernetesClient(), settings, leadership, metrics, clock);
+        new TenantReconciler.Environment(
+            client,
+            new SerfClusterLookup(this::cachedCluster, client),
+            settings,
+            leadership,
+            clock);
     var handlers = new SerfHandlerReconciler(agents, nodes, environment);
     ofTenants =
-        List.of(
-            handlers,
-            new SerfEventReconciler(agents, handlers.registry(), environment),
-            new SerfQueryReconciler(agents, handlers.registry(), environment),
-            new SerfServiceReconciler(environment));
+        new TenantControllers(
+            List.of(
+                handlers,
+                new SerfEventReconciler(agents, handlers.registry(), environment),
+                new SerfQueryReconciler(agents, handlers.registry(), environment),
+                new SerfServiceReconciler(environment)),
+            environment,
+            metrics);
   }
 
   /**
@@ -85,7 +98,7 @@ public final class Controllers {
     }
     forEachInParallel(controller -> controller.start(false));
     all.stream().filter(Controllers::isWarm).forEach(Controller::startEventProcessing);
-    ofTenants.forEach(TenantController::start);
+    ofTenants.start();
   }
 
   /** Reconciles everything that changed while this operator was not the leader. */
@@ -101,7 +114,7 @@ public final class Controllers {
         controller.startEventProcessing();
       }
     }
-    ofTenants.forEach(controller -> controller.triggerAll(_ -> true));
+    ofTenants.lead();
   }
 
   /**
@@ -110,23 +123,22 @@ public final class Controllers {
    * @return whether all reconciliations have finished
    */
   public boolean stop() {
-    var finished =
-        ofTenants.stream()
-            .gather(Gatherers.mapConcurrent(ofTenants.size(), TenantController::stop))
-            .toList();
+    boolean haveTenantsFinished = ofTenants.stop();
     try {
       forEachInParallel(Controller::stop);
     } finally {
       operator.stop();
       executors.scheduledExecutorService().shutdownNow();
     }
-    return !finished.contains(false) && executors.reconcileExecutorService().isTerminated();
+    return haveTenantsFinished && executors.reconcileExecutorService().isTerminated();
   }
 
   /** The watches that are not connected, or have not read all objects. */
   SortedSet<String> brokenWatches() {
     var broken = new TreeSet<String>();
-    for (var controller : all) {
+    var started = new ArrayList<>(all);
+    started.addAll(ofTenants.started());
+    for (var controller : started) {
       var prefix = controller.getConfiguration().getName() + "/";
       var health = controller.getControllerHealthInfo();
       health.unhealthyEventSources().keySet().forEach(name -> broken.add(prefix + name));
@@ -139,7 +151,7 @@ public final class Controllers {
                 }
               });
     }
-    ofTenants.stream().flatMap(TenantController::brokenWatches).forEach(broken::add);
+
     return broken;
   }
 
@@ -147,6 +159,20 @@ public final class Controllers {
   private static boolean isWatching(InformerWrappingEventSourceHealthIndicator<?> source) {
     return source.informerHealthIndicators().values().stream()
         .allMatch(informer -> informer.hasSynced() && informer.isWatching());
+  }
+
+  private Optional<SerfCluster> cachedCluster(NamespacedClusterRef ref) {
+    var clusters =
+        all.stream()
+            .filter(
+                controller -> controller.getConfiguration().getResourceClass() == SerfCluster.class)
+            .findAny()
+            .orElseThrow();
+    return clusters
+        .getEventSourceManager()
+        .getControllerEventSource()
+        .get(new ResourceID(ref.name(), ref.namespace()))
+        .map(SerfCluster.class::cast);
   }
 
   private static boolean isWarm(Controller<?> controller) {

@@ -1,7 +1,15 @@
 package io.kserf.operator.service;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Ignore;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
@@ -14,16 +22,17 @@ import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.tenants.TenantController;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
+import io.kserf.operator.kubernetes.watches.EventSources;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
-import io.kserf.operator.kubernetes.watches.StreamingClient;
-import io.kserf.operator.kubernetes.watches.WatchCache;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,64 +43,87 @@ import org.jspecify.annotations.Nullable;
  * the endpoints are left as they are. If the SerfCluster does not allow the namespace, they are
  * removed.
  */
-public final class SerfServiceReconciler extends TenantController<SerfService, SerfServiceStatus> {
+@Ignore
+public final class SerfServiceReconciler extends TenantReconciler<SerfService, SerfServiceStatus> {
   private static final Duration RESYNC = Duration.ofSeconds(30);
 
   /** A problem may be fixed in an object that is not watched. */
   private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(3);
 
-  private final WatchCache<SerfMemberSlice, SerfMemberSlice> memberSlices;
-  private final WatchCache<EndpointSlice, EndpointSlice> endpointSlices;
-  private final WatchCache<SerfHealingPolicy, DrainedNodes> policies;
-
-  /** The nodes that a SerfHealingPolicy lists as drained. */
-  private record DrainedNodes(NamespacedClusterRef cluster, List<String> names) {
-    static Optional<DrainedNodes> of(SerfHealingPolicy policy) {
-      return Optional.ofNullable(policy.getStatus())
-          .filter(_ -> policy.getSpec() != null)
-          .map(status -> new DrainedNodes(policy.getSpec().clusterRef(), status.drainedNodes()));
-    }
-  }
+  private final InformerEventSource<SerfMemberSlice, SerfService> memberSlices;
+  private final InformerEventSource<EndpointSlice, SerfService> endpointSlices;
+  private final InformerEventSource<SerfHealingPolicy, SerfService> policies;
 
   public SerfServiceReconciler(Environment environment) {
-    super(SerfService.class, TenantLimits.SERVICES, Fields.of("spec", "status"), environment);
-    var namespaces = environment.settings().namespaces();
+    super(new Kind<>(SerfService.class, SerfService::new, TenantLimits.SERVICES), environment);
     memberSlices =
-        new WatchCache<>(
-            StreamingClient.of(
-                    client, SerfMemberSlice.class, Fields.of("metadata.labels", "members"))
-                .withLabels(ResourceNames.OWNED_SELECTOR)
-                .inNamespaces(namespaces),
-            Optional::of,
-            slice -> triggerServicesOf(SerfClusterLookup.clusterOf(slice)));
+        watch(
+            SerfMemberSlice.class,
+            Fields.of("metadata.labels", "members"),
+            source ->
+                source
+                    .withLabelSelector(ResourceNames.OWNED_SELECTOR)
+                    .withSecondaryToPrimaryMapper(
+                        slice -> servicesOf(SerfClusterLookup.clusterOf(slice))));
     // Kubernetes copies the other labels of a tenant's Service to its EndpointSlices.
     endpointSlices =
-        new WatchCache<>(
-            StreamingClient.of(
-                    client,
-                    EndpointSlice.class,
-                    Fields.of("metadata.labels", "metadata.ownerReferences", "endpoints", "ports"))
-                .withLabels(EndpointSlices.MANAGED_BY_LABEL + "=" + EndpointSlices.MANAGED_BY)
-                .inNamespaces(namespaces),
-            Optional::of,
-            slice -> triggerAll(slice::hasOwnerReferenceFor));
+        watch(
+            EndpointSlice.class,
+            Fields.of("metadata.labels", "metadata.ownerReferences", "endpoints", "ports"),
+            source ->
+                source
+                    .withLabelSelector(
+                        EndpointSlices.MANAGED_BY_LABEL + "=" + EndpointSlices.MANAGED_BY)
+                    .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(SerfService.class)));
     policies =
-        new WatchCache<>(
-            List.of(
-                StreamingClient.of(
-                    client,
-                    SerfHealingPolicy.class,
-                    Fields.of("spec.clusterRef", "status.drainedNodes"))),
-            DrainedNodes::of,
-            drained -> triggerServicesOf(drained.cluster()));
+        watch(
+            SerfHealingPolicy.class,
+            Fields.of("spec.clusterRef", "status.drainedNodes"),
+            source ->
+                source
+                    .withWatchAllNamespaces()
+                    .withOnUpdateFilter((policy, old) -> !drainedBy(policy).equals(drainedBy(old)))
+                    .withSecondaryToPrimaryMapper(
+                        policy -> servicesOf(policy.getSpec().clusterRef())));
   }
 
-  private void triggerServicesOf(NamespacedClusterRef cluster) {
-    triggerAll(service -> service.getSpec().clusterRef().from(service).equals(cluster));
+  private <R extends HasMetadata> InformerEventSource<R, SerfService> watch(
+      Class<R> type,
+      Fields fields,
+      Consumer<InformerEventSourceConfiguration.Builder<R>> settings) {
+    var source =
+        InformerEventSourceConfiguration.from(type, SerfService.class)
+            .withName(HasMetadata.getPlural(type))
+            .withInformerListLimit(EventSources.PAGE_SIZE)
+            .withComparableResourceVersion(false)
+            // Without this mapper, the SDK keeps an index from which deleted services never
+            // disappear.
+            .withPrimaryToSecondaryMapper(_ -> Set.of());
+    settings.accept(source);
+    return new InformerEventSource<>(
+        source.build(),
+        new EventSourceContext<>(
+            null, null, fields.trimmingClient(type, client), SerfService.class));
   }
 
   @Override
-  protected Duration reconcile(SerfService service) {
+  protected List<EventSource<?, SerfService>> eventSources() {
+    return List.of(memberSlices, endpointSlices, policies);
+  }
+
+  private Set<ResourceID> servicesOf(NamespacedClusterRef cluster) {
+    return list().stream()
+        .filter(service -> service.getSpec().clusterRef().from(service).equals(cluster))
+        .map(ResourceID::fromResource)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<String> drainedBy(SerfHealingPolicy policy) {
+    return policy.getStatus() == null ? List.of() : policy.getStatus().drainedNodes();
+  }
+
+  @Override
+  protected Duration advance(SerfService service) {
     var status = publish(service);
     writeStatus(service, status);
     return ServiceStatusFactory.hasProblem(status) ? RETRY_WHEN_NOT_READY : RESYNC;
@@ -116,7 +148,7 @@ public final class SerfServiceReconciler extends TenantController<SerfService, S
   private SerfServiceStatus publish(SerfService service) {
     var statusFactory = statusFactory(service);
     try {
-      SerfClusterLookup.require(service, service.getSpec().clusterRef(), client);
+      clusters.require(service, service.getSpec().clusterRef());
       var selection = select(service);
       ServiceObject.createOrUpdate(service, serviceNameOf(service), client);
       writeSlices(service, selection);
@@ -135,14 +167,16 @@ public final class SerfServiceReconciler extends TenantController<SerfService, S
   private EndpointSelection select(SerfService service) {
     var cluster = service.getSpec().clusterRef().from(service);
     var members =
-        memberSlices.snapshot().values().stream()
+        memberSlices
+            .list()
             .filter(slice -> SerfClusterLookup.clusterOf(slice).equals(cluster))
             .flatMap(slice -> slice.getMembers().stream())
             .toList();
     var drained =
-        policies.snapshot().values().stream()
-            .filter(nodes -> nodes.cluster().equals(cluster))
-            .flatMap(nodes -> nodes.names().stream())
+        policies
+            .list()
+            .filter(policy -> policy.getSpec().clusterRef().equals(cluster))
+            .flatMap(policy -> drainedBy(policy).stream())
             .collect(Collectors.toSet());
     try {
       return EndpointSelection.of(service.getSpec(), members, drained);
@@ -153,8 +187,7 @@ public final class SerfServiceReconciler extends TenantController<SerfService, S
   }
 
   private Stream<EndpointSlice> slicesOf(SerfService service) {
-    return endpointSlices.snapshot().values().stream()
-        .filter(slice -> slice.hasOwnerReferenceFor(service));
+    return endpointSlices.list().filter(slice -> slice.hasOwnerReferenceFor(service));
   }
 
   /** Writes only the slices that differ. */
@@ -185,26 +218,5 @@ public final class SerfServiceReconciler extends TenantController<SerfService, S
             .getLabels()
             .entrySet()
             .containsAll(desired.getMetadata().getLabels().entrySet());
-  }
-
-  private Stream<WatchCache<?, ?>> caches() {
-    return Stream.of(memberSlices, endpointSlices, policies);
-  }
-
-  @Override
-  public void start() {
-    caches().forEach(WatchCache::start);
-    super.start();
-  }
-
-  @Override
-  public boolean stop() {
-    caches().forEach(WatchCache::close);
-    return super.stop();
-  }
-
-  @Override
-  public Stream<String> brokenWatches() {
-    return Stream.concat(super.brokenWatches(), caches().flatMap(WatchCache::brokenWatches));
   }
 }

@@ -91,6 +91,26 @@ class AgentSessionTest extends AgentConnectionsFixture {
   }
 
   @Test
+  void anAgentThatHasHungSinceTheLastMessageIsPassedOver() {
+    var a = start("a");
+    patientClusterOf(a, start("b"));
+    awaitVoters(2);
+    broadcast(cluster);
+    a.hangs();
+
+    assertThat(broadcast(cluster).sentBy()).isEqualTo("b");
+  }
+
+  @Test
+  void aRepeatPrefersTheAgentOfTheFirstAttempt() {
+    patientClusterOf(start("a"), start("b"));
+    awaitVoters(2);
+
+    assertThat(cluster.sessions().preferredAgent("b")).isEqualTo("b");
+    assertThat(cluster.sessions().preferredAgent("gone")).isEqualTo("a");
+  }
+
+  @Test
   void withoutAnyAgentNothingIsSent() {
     assertThatThrownBy(() -> broadcast(cluster)).isInstanceOf(NoReachableAgentException.class);
   }
@@ -129,8 +149,8 @@ class AgentSessionTest extends AgentConnectionsFixture {
     var request =
         new RpcQuery("load", new byte[0], List.of(), Map.of(), true, 0, Duration.ZERO, false);
 
-    try (var session = cluster.openSession();
-        var query = session.ask(request, Set.of("a", "b"))) {
+    try (var session = cluster.sessions().open("");
+        var query = session.ask(request, Set.of("a", "b"), () -> {})) {
       awaitThat(() -> query.progress().answered().size() == 2);
 
       assertThat(query.progress().answers()).containsOnlyKeys("b");
@@ -142,8 +162,8 @@ class AgentSessionTest extends AgentConnectionsFixture {
   }
 
   private static Receipt broadcast(AgentConnections cluster) {
-    try (var session = cluster.openSession()) {
-      return session.broadcast("deploy", "v1".getBytes(StandardCharsets.UTF_8), true);
+    try (var session = cluster.sessions().open("")) {
+      return session.broadcast("id", "deploy", "v1".getBytes(StandardCharsets.UTF_8), true);
     }
   }
 }

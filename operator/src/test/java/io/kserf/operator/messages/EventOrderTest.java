@@ -1,193 +1,74 @@
 package io.kserf.operator.messages;
 
-import static io.kserf.operator.cluster.members.SampleMembers.NOON;
+import static io.kserf.operator.messages.EventOrder.Stage.SENT;
+import static io.kserf.operator.messages.EventOrder.Stage.SPREADING;
+import static io.kserf.operator.messages.EventOrder.Stage.UNSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.common.ClusterRef;
-import io.kserf.api.v1alpha1.common.MemberSelector;
-import io.kserf.api.v1alpha1.messages.SerfEvent;
-import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
 import io.kserf.operator.common.resources.Problem;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.kserf.operator.messages.EventOrder.Item;
+import io.kserf.operator.messages.EventOrder.Stage;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EventOrderTest {
-  private static final Instant LATER = NOON.plusSeconds(1);
-
-  private final List<SerfEvent> events = new ArrayList<>();
-  private final Set<SerfEvent> sent = new HashSet<>();
-  private final List<String> reconciled = new ArrayList<>();
-  private final EventOrder eventOrder =
-      new EventOrder(
-          this::eventsIn,
-          id -> reconciled.add(id.getName()),
-          sent::contains,
-          Clock.fixed(NOON.plusSeconds(2), ZoneOffset.UTC));
-
   @Test
-  void theFirstCreatedEventIsNotBlocked() {
-    var first = event("z", NOON, "100");
-    event("a", LATER, "50");
+  void laterEventsWaitForTheFirstUnsentEventAndNameIt() {
+    var blockers = blockers(event("a1", UNSENT), event("b1", UNSENT), event("c1", UNSENT));
 
-    assertThat(eventOrder.blockedBy(first)).isEmpty();
-  }
-
-  @Test
-  void aLaterEventWaitsForTheFirstAndNamesIt() {
-    event("first", NOON, "100");
-    event("second", NOON, "101");
-    var third = event("third", LATER, "102");
-
-    assertThat(eventOrder.blockedBy(third).map(Problem::message))
-        .hasValueSatisfying(text -> assertThat(text).startsWith("SerfEvent first was created"));
-  }
-
-  @Test
-  void withinASecondTheVersionDecidesAsANumber() {
-    var ninth = event("b", NOON, "99");
-    var tenth = event("a", NOON, "100");
-
-    assertThat(eventOrder.blockedBy(ninth)).isEmpty();
-    assertThat(eventOrder.blockedBy(tenth)).isPresent();
-  }
-
-  @Test
-  void aStatusUpdateDoesNotChangeTheOrder() {
-    var first = event("first", NOON, "100");
-    var second = event("second", NOON, "101");
-
-    first.setStatus(
-        new EventStatusTransitions(first, NOON)
-            .waiting(Problem.temporary("NoReachableAgent", "no agent answers")));
-    first.getMetadata().setResourceVersion("200");
-
-    assertThat(eventOrder.blockedBy(first)).isEmpty();
-    assertThat(eventOrder.blockedBy(second)).isPresent();
+    assertThat(blockers).containsOnlyKeys("b1", "c1");
+    assertThat(blockers.get("c1").message()).startsWith("SerfEvent a1 was created");
   }
 
   @Test
   void anEventThatWasSentBlocksNoOther() {
-    sent.add(event("first", NOON, "100"));
+    assertThat(blockers(event("a1", SENT), event("a2", UNSENT))).isEmpty();
+  }
 
-    assertThat(eventOrder.blockedBy(event("second", NOON, "101"))).isEmpty();
+  @ParameterizedTest
+  @EnumSource(names = {"STUCK", "REPEATABLE"})
+  void anEventThatMayBeSentLaterBlocksOnlyItsName(Stage stage) {
+    assertThat(blockers(event("a1", stage), event("a2", UNSENT), event("b1", UNSENT)))
+        .containsOnlyKeys("a2");
   }
 
   @Test
-  void anEventWithATargetBlocksItsNameWhileItMayBeSentAgain() {
-    var first = event("first", NOON, "100");
-    first.setSpec(
-        SerfEventSpecBuilder.builder(first.getSpec())
-            .memberSelector(new MemberSelector(Map.of("role", "web"), List.of()))
-            .build());
-    first.setStatus(new EventStatusTransitions(first, NOON).sending());
-    sent.add(first);
-    var sameName = event("first-again", NOON, "101");
-
-    sameName.setStatus(
-        new EventStatusTransitions(sameName, NOON)
-            .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
-
-    assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
+  void eventsWithDifferentNamesSpreadAtTheSameTime() {
+    assertThat(blockers(event("a1", SPREADING), event("b1", UNSENT))).isEmpty();
   }
 
   @Test
-  void anEventThatWaitsForItsPayloadBlocksOnlyEventsOfTheSameName() {
-    var first = event("first", NOON, "100");
-    first.setStatus(
-        new EventStatusTransitions(first, NOON)
-            .waiting(Problem.temporary(Payload.NOT_FOUND, "create the ConfigMap")));
-    var sameName = event("first-again", NOON, "101");
-
-    sameName.setStatus(
-        new EventStatusTransitions(sameName, NOON)
-            .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
-
-    assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
+  void anEventKeepsItsTurnWhileItsPredecessorSpreads() {
+    assertThat(blockers(event("a1", SPREADING), event("a2", UNSENT), event("b1", UNSENT)))
+        .containsOnlyKeys("a2", "b1");
   }
 
   @Test
-  void anEventWhoseDeadlineHasPassedBlocksNoOther() {
-    event("first", NOON.minusSeconds(300), "100");
-
-    assertThat(eventOrder.blockedBy(event("first-again", NOON, "101"))).isEmpty();
+  void undrainDoesNotOvertakeDrain() {
+    assertThat(blockers(event("drain1", SPREADING), event("undrain1", UNSENT)))
+        .containsOnlyKeys("undrain1");
   }
 
   @Test
-  void anEventWhoseResponseWasLostIsRepeatedBeforeOthersAreSent() {
-    var first = event("first", NOON, "100");
-    first.setStatus(new EventStatusTransitions(first, NOON).sending());
-    first.setStatus(new EventStatusTransitions(first, NOON).unknownOutcome("no answer"));
-
-    assertThat(eventOrder.blockedBy(event("second", NOON, "101"))).isPresent();
+  void anUnrecordedEventDelaysTheRecordsOfItsNameButNoSending() {
+    assertThat(
+            blockers(
+                new Item("a1", "a", SENT, true),
+                new Item("a2", "a", SENT, true),
+                new Item("b1", "b", SENT, true),
+                event("a3", UNSENT)))
+        .containsOnlyKeys("a2");
   }
 
-  @Test
-  void anEventWhoseReconciliationFailsBlocksNoOtherNameUntilItSucceeds() {
-    var first = event("first", NOON, "100");
-    var second = event("second", NOON, "101");
-
-    eventOrder.onError(first);
-    assertThat(eventOrder.blockedBy(second)).isEmpty();
-    assertThat(reconciled).containsExactly("second");
-
-    eventOrder.blockedBy(first);
-    assertThat(eventOrder.blockedBy(second)).isPresent();
+  private static Map<String, Problem> blockers(Item... events) {
+    return EventOrder.blockers(List.of(events));
   }
 
-  @Test
-  void eventsOfOtherClustersAndNamespacesHaveTheirOwnOrder() {
-    event("first", NOON, "100").getSpec();
-    var elsewhere = event("elsewhere", NOON, "101");
-    elsewhere.getMetadata().setNamespace("there");
-    var other = event("other", NOON, "102");
-    other.setSpec(
-        SerfEventSpecBuilder.builder(other.getSpec())
-            .clusterRef(ClusterRef.named("other"))
-            .build());
-
-    assertThat(eventOrder.blockedBy(elsewhere)).isEmpty();
-    assertThat(eventOrder.blockedBy(other)).isEmpty();
-  }
-
-  @Test
-  void afterAnEventWasSentTheNextIsReconciled() {
-    var first = event("first", NOON, "100");
-    event("third", NOON, "102");
-    event("second", NOON, "101");
-    sent.add(first);
-
-    eventOrder.onSent(first);
-
-    assertThat(reconciled).containsExactly("second");
-  }
-
-  /** The name of the user event is {@code name} up to its first hyphen. */
-  private SerfEvent event(String name, Instant created, String version) {
-    var event = new SerfEvent();
-    event.getMetadata().setName(name);
-    event.getMetadata().setNamespace("here");
-    event.getMetadata().setUid("uid-of-" + name);
-    event.getMetadata().setCreationTimestamp(created.toString());
-    event.getMetadata().setResourceVersion(version);
-    event.setSpec(
-        SerfEventSpecBuilder.builder()
-            .clusterRef(ClusterRef.named("fleet"))
-            .name(name.split("-", 2)[0])
-            .build());
-    events.add(event);
-    return event;
-  }
-
-  private List<SerfEvent> eventsIn(String namespace) {
-    return events.stream()
-        .filter(event -> event.getMetadata().getNamespace().equals(namespace))
-        .toList();
+  /** The name of the user event is the name of the object without its digit. */
+  private static Item event(String object, Stage stage) {
+    return new Item(object, object.substring(0, object.length() - 1), stage, false);
   }
 }

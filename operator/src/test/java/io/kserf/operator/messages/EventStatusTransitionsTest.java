@@ -21,34 +21,18 @@ class EventStatusTransitionsTest {
   private static final SentMessage.Progress SENT = progress(true, null);
 
   @Test
-  void anEventThatWaitsNamesTheReasonAndHasNoAttempts() {
+  void anEventThatWaitsNamesTheReason() {
     var status =
         after(null).waiting(Problem.temporary("ClusterNotFound", "there is no SerfCluster x"));
 
     assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
-    assertThat(status.attempts()).isZero();
+
     assertThat(status.condition("Ready").orElseThrow().message()).contains("SerfCluster x");
   }
 
   @Test
-  void anAttemptIsRecordedBeforeTheEventIsSent() {
-    var status = after(null).sending();
-
-    assertThat(status.phase()).isEqualTo(MessagePhase.SENDING);
-    assertThat(status.attempts()).isEqualTo(1);
-  }
-
-  @Test
-  void aRepeatAfterACrashShowsInAttempts() {
-    var crashed = after(null).sending();
-
-    assertThat(after(crashed).isOver()).isFalse();
-    assertThat(after(crashed).sending().attempts()).isEqualTo(2);
-  }
-
-  @Test
-  void aLostResponseCountsAsAnAttempt() {
-    var status = after(after(null).sending()).unknownOutcome("no answer within 10 s");
+  void anEventWhoseResponseWasLostIsPendingAgain() {
+    var status = after(null).unknownOutcome("no answer within 10 s");
 
     assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
     assertThat(status.attempts()).isEqualTo(1);
@@ -57,7 +41,7 @@ class EventStatusTransitionsTest {
 
   @Test
   void aSentEventSaysWhenAndFromWhere() {
-    var status = after(after(null).sending()).progress(SENT);
+    var status = after(null).progress(SENT);
 
     assertThat(status.phase()).isEqualTo(MessagePhase.BROADCAST);
     assertThat(status.sentBy()).isEqualTo("node-1");
@@ -71,8 +55,7 @@ class EventStatusTransitionsTest {
   @Test
   void aRefusedEventHasFailedForGood() {
     var status =
-        after(after(null).sending())
-            .failed(Problem.permanent("Refused", "user event exceeds configured limit"));
+        after(null).failed(Problem.permanent("Refused", "user event exceeds configured limit"));
 
     assertThat(status.phase()).isEqualTo(MessagePhase.FAILED);
     assertThat(after(status).isOver()).isTrue();
@@ -83,7 +66,7 @@ class EventStatusTransitionsTest {
   @Test
   void itExpiresAfterItWasFinishedAndNotBefore() {
     var waiting = after(null).waiting(Problem.temporary("NoReachableAgent", ""));
-    var sent = after(after(waiting).sending()).progress(SENT);
+    var sent = after(waiting).progress(SENT);
 
     assertThat(after(sent).expiry("1h30m5s")).contains(NOON.plusSeconds(5405));
     assertThat(after(sent).expiry(null)).isEmpty();
@@ -92,7 +75,7 @@ class EventStatusTransitionsTest {
 
   @Test
   void anEventIsDeliveredOnlyIfAtLeastOnePodWasMeantAndAllHaveAcceptedIt() {
-    var sending = after(after(null).sending());
+    var sending = after(null);
     var failure = new HandlerResults.Failure("shop/web-1", "node-1", "reload", 500, "status 500");
 
     var all = sending.progress(progress(true, new HandlerResults(2, 2, 0, "2/2", List.of())));
@@ -113,8 +96,7 @@ class EventStatusTransitionsTest {
   @Test
   void anEventThatIsBeingDeliveredIsNotPendingAgainWhileTheNextOperatorWaits() {
     var delivering =
-        after(after(null).sending())
-            .progress(progress(false, new HandlerResults(2, 1, 0, "1/2", List.of())));
+        after(null).progress(progress(false, new HandlerResults(2, 1, 0, "1/2", List.of())));
 
     var status = after(delivering).waiting(Problem.temporary("NoReachableAgent", ""));
 
@@ -138,6 +120,6 @@ class EventStatusTransitionsTest {
             .name("deploy")
             .build());
     event.setStatus(status);
-    return new EventStatusTransitions(event, NOON);
+    return new EventStatusTransitions(event, 1, NOON);
   }
 }

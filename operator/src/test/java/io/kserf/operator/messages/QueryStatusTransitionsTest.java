@@ -41,7 +41,7 @@ class QueryStatusTransitionsTest {
             new TreeMap<>(),
             false);
     var noPods = new Delivery.Progress(true, Optional.empty(), List.of());
-    return new QueryStatusTransitions(new SerfQuery(), NOON)
+    return new QueryStatusTransitions(new SerfQuery(), 1, NOON)
         .progress(new SentMessage.Progress(NOON, Optional.empty(), Optional.of(members), noPods))
         .condition("Delivered")
         .orElseThrow();

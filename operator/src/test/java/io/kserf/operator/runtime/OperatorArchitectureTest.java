@@ -11,6 +11,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.kserf.operator.kubernetes.tenants.TenantReconciler;
 
 @AnalyzeClasses(
     packages = "io.kserf.operator",
@@ -36,7 +37,8 @@ class OperatorArchitectureTest {
             .toList();
 
     assertThat(reconcilers)
-        .hasSize(4)
+        .hasSize(8)
+        .filteredOn(type -> !type.isAssignableTo(TenantReconciler.class))
         .allSatisfy(
             type -> {
               var retry = type.getAnnotationOfType(GradualRetry.class);

@@ -20,7 +20,7 @@ public enum MessagePhase {
   SKIPPED;
 
   static final String DESCRIPTION =
-      "Pending: waiting to be sent, see the Ready condition. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and responses may still arrive. Delivered: the condition Delivered is true. Broadcast: gossiped, and no pod or script has confirmed it. Failed: not sent, or not accepted by all pods and scripts. Skipped: restored from a backup, and not sent again.";
+      "Omitted at first: most messages get only their final phase. Pending: waiting to be sent, see the Ready condition. Sending: gossiped, and the selected members have not all acknowledged it. Delivering: sent, and responses may still arrive. Delivered: the condition Delivered is true. Broadcast: gossiped, and no pod or script has confirmed it. Failed: not sent, or not accepted by all pods and scripts. Skipped: restored from a backup, and not sent again.";
 
   /** Whether the operator has finished with the message. */
   public boolean isFinal() {

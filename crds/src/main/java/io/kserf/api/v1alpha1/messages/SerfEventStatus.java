@@ -19,15 +19,9 @@ import org.jspecify.annotations.Nullable;
 public record SerfEventStatus(
     @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription(
-            "The resource version at which the operator first saw the event. It orders"
-                + " events that were created in the same second.")
-        @Nullable String createdVersion,
     @JsonPropertyDescription(MessagePhase.DESCRIPTION) @Nullable MessagePhase phase,
     @JsonPropertyDescription(
-            "How many times the operator has sent the event to an agent. It sends the"
-                + " event again if the agent's answer was lost; handlers may then get it more"
-                + " than once.")
+            "How many times an operator has started to send the event. It starts again after a crash, or if the agent's answer was lost; handlers may then get the event more than once.")
         @Nullable Integer attempts,
     @JsonPropertyDescription("The event's Lamport time, if the agent reported it.")
         @Nullable Long lamportTime,

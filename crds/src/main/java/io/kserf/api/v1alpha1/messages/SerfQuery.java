@@ -50,6 +50,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
     priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.clusterRef.name")
 @AdditionalSelectableField(jsonPath = ".spec.name")
+@AdditionalSelectableField(jsonPath = ".spec.ttlAfterFinished")
 @AdditionalSelectableField(jsonPath = ".status.phase")
 public final class SerfQuery extends CustomResource<SerfQuerySpec, SerfQueryStatus>
     implements Namespaced {

@@ -4,13 +4,19 @@ import static io.kserf.operator.agents.FakeAgent.alive;
 import static io.kserf.operator.agents.FakeAgent.member;
 import static io.kserf.operator.fixtures.ClusterFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.binaries.Patience;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
+import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.rpc.protocol.RpcQueryRecord;
@@ -19,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +68,74 @@ class SerfEventIT {
   }
 
   @Test
+  void anEventCostsThreeWrites() {
+    fixture.clusterOfOne();
+    fixture.event("first", "");
+    fixture.awaitEvent("first", now -> now.phase() == MessagePhase.BROADCAST);
+    var versions = new CopyOnWriteArrayList<SerfEvent>();
+    var counted =
+        fixture
+            .client
+            .resources(SerfEvent.class)
+            .inNamespace(fixture.namespace)
+            .withName("counted");
+
+    try (var _ =
+        counted.watch(
+            new Watcher<>() {
+              @Override
+              public void eventReceived(Action action, SerfEvent event) {
+                versions.add(event);
+              }
+
+              @Override
+              public void onClose(WatcherException cause) {}
+            })) {
+      fixture.event("counted", "");
+      await()
+          .atMost(SOON)
+          .until(
+              () ->
+                  versions.stream()
+                      .map(SerfEvent::getStatus)
+                      .anyMatch(
+                          status -> status != null && status.phase() == MessagePhase.BROADCAST));
+    }
+
+    assertThat(versions).hasSize(3);
+  }
+
+  @Test
+  void anEventIsNotSentWhileItsAnnotationsAreRefused() {
+    var agent = fixture.clusterOfOne();
+    fixture.event("first", "");
+    fixture.awaitEvent("first", now -> now.phase() == MessagePhase.BROADCAST);
+    var updates =
+        "{apiGroups: [kserf.io], apiVersions: ['*'], operations: [UPDATE], resources: [serfevents]}";
+
+    try (var _ =
+        new DenyPolicy(fixture, "frozen", updates, "{expression: 'false', message: frozen}")) {
+      var first =
+          fixture
+              .client
+              .resources(SerfEvent.class)
+              .inNamespace(fixture.namespace)
+              .withName("first");
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> first.patch(PatchContext.of(PatchType.JSON_MERGE), "{}"))
+                      .hasMessageContaining("frozen"));
+      fixture.event("refused", "");
+      fixture.awaitEvent("refused", now -> reason(now).equals("CannotAnnotate"));
+      assertThat(events(agent)).hasSize(1);
+    }
+
+    fixture.awaitEvent("refused", now -> now.phase() == MessagePhase.BROADCAST);
+  }
+
+  @Test
   void anEventWaitsForItsClusterAndThenForAnAgent() {
     var node = fixture.fakeNodes.node("a");
     fixture.event("early", "");
@@ -82,23 +157,21 @@ class SerfEventIT {
   void anOperatorThatDiedWhileSendingIsFollowedByOneThatSendsAndCountsTheRepeat() {
     operatorFixture.stopOperator();
     fixture.event("repeated", "");
+    var uid = fixture.find("serfevent/repeated", "{.metadata.uid}");
     fixture.api.kubectl(
-        "patch",
-        "serfevent",
-        "repeated",
+        "annotate",
+        "serfevent/repeated",
         "-n",
         fixture.namespace,
-        "--subresource=status",
-        "--type=merge",
-        "-p",
-        "{\"status\": {\"phase\": \"Sending\", \"attempts\": 1}}");
+        "kserf.io/original=repeated/" + uid,
+        "kserf.io/attempts=1");
     operatorFixture.startOperator();
     var agent = fixture.clusterOfOne();
 
     assertThat(
             fixture.awaitEvent("repeated", now -> now.phase() == MessagePhase.BROADCAST).attempts())
         .isEqualTo(2);
-    assertThat(events(agent)).hasSize(1);
+    assertThat(events(agent)).extracting(RpcRequest.Event::id).containsExactly(uid);
   }
 
   @Test

@@ -76,7 +76,7 @@ class SerfEventOrderIT {
     operatorFixture.startOperator();
 
     awaitSent(agent, payloads);
-    // One may have been repeated.
+    // Some may have been repeated.
     assertThat(payloads(agent).stream().distinct()).containsExactlyElementsOf(payloads);
   }
 
@@ -124,9 +124,9 @@ class SerfEventOrderIT {
 
   @Test
   void eventsOverTheLimitSayWhyTheyWaitAndKeepTheirOrder() {
-    var payloads = createMany(TenantLimits.EVENTS + 5);
-    var last = fixture.awaitEvent(name(payloads.size() - 1), now -> now.phase() != null);
-    assertThat(ClusterFixture.reason(last)).isEqualTo("LimitExceeded");
+    var payloads = createMany(TenantLimits.EVENTS + TenantLimits.REPORTED + 10);
+    var waiting = fixture.awaitEvent(name(TenantLimits.EVENTS), now -> now.phase() != null);
+    assertThat(ClusterFixture.reason(waiting)).isEqualTo("LimitExceeded");
 
     var agent = fixture.clusterOfOne();
 

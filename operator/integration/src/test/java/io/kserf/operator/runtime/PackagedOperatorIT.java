@@ -275,7 +275,8 @@ class PackagedOperatorIT {
     agents.forEach(FakeAgent::holdsEvents);
     fixture.event(name, "");
     await("an agent has received the event").atMost(SOON).until(() -> sent(agents) > before);
-    assertThat(fixture.eventStatus(name).phase()).isEqualTo(MessagePhase.SENDING);
+    assertThat(fixture.find("serfevent/" + name, "{.metadata.annotations.kserf\\.io/attempts}"))
+        .isEqualTo("1");
   }
 
   /** Waits until the event is sent; returns the number of attempts. */

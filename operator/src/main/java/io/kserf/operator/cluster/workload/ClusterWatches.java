@@ -11,7 +11,6 @@ import io.kserf.operator.kubernetes.PerClusterEventSource;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import io.kserf.operator.kubernetes.watches.WatchCache;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,8 +32,8 @@ public final class ClusterWatches extends PerClusterEventSource<ClusterWatches.O
 
   @Override
   public Status getStatus() {
-    var broken = all().stream().flatMap(OfCluster::caches).flatMap(WatchCache::brokenWatches);
-    return broken.findAny().isPresent() ? Status.UNHEALTHY : Status.HEALTHY;
+    boolean isBroken = all().stream().flatMap(OfCluster::caches).anyMatch(WatchCache::isBroken);
+    return isBroken ? Status.UNHEALTHY : Status.HEALTHY;
   }
 
   /** The watches of one SerfCluster. A read waits for its first list, and throws if that fails. */
@@ -61,7 +60,7 @@ public final class ClusterWatches extends PerClusterEventSource<ClusterWatches.O
           StreamingClient.of(client, Pod.class, AgentPod.FIELDS)
               .inNamespace(namespace)
               .withLabels(selector);
-      pods = new WatchCache<>(List.of(agents), AgentPod::of, _ -> changed.run()).start();
+      pods = new WatchCache<>(agents, AgentPod::of, changed).start();
     }
 
     public DiffableMap<AgentPod> pods() {
@@ -90,8 +89,7 @@ public final class ClusterWatches extends PerClusterEventSource<ClusterWatches.O
                     StreamingClient.of(client, kind, Fields.ALL)
                         .inNamespace(namespace)
                         .withFields("metadata.name=" + name);
-                return new WatchCache<R, R>(List.of(object), Optional::of, _ -> changed.run())
-                    .start();
+                return new WatchCache<R, R>(object, Optional::of, changed).start();
               });
       if (isClosed) {
         cache.close();

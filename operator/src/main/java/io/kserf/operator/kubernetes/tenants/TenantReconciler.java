@@ -1,370 +1,398 @@
 package io.kserf.operator.kubernetes.tenants;
 
-import static io.kserf.operator.common.resources.ResourceNames.nameOf;
+import static io.kserf.operator.common.resources.ResourceNames.isSame;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Ignore;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceAction;
+import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceEvent;
 import io.kserf.api.v1alpha1.common.HasConditions;
 import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.OperatorSettings;
+import io.kserf.operator.kubernetes.TriggeringEventSource;
 import io.kserf.operator.kubernetes.watches.Fields;
-import io.kserf.operator.kubernetes.watches.ListWatch;
-import io.kserf.operator.kubernetes.watches.StreamingClient;
+import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the reconciler of a kind that any namespace can create. A controller of the Java Operator
- * SDK caches every object, and shares one queue and one thread pool with healing. This controller
- * has a bounded {@link TenantCache}, and a {@link WorkQueue} with threads for each namespace.
+ * The reconciler of a kind that any namespace can create. It works on the oldest objects of each
+ * namespace, up to a limit, and on {@link TenantLimits#THREADS} of them at a time. Objects have
+ * only the fields that {@link Kind} selects, and must not be modified.
  *
- * <p>Only the leader reconciles. For one name, {@link #reconcile} and {@link #forget} never run
- * concurrently. Objects have a spec and a status, but only the metadata that {@link Fields} reads.
+ * <p>{@link TenantControllers} configures the controller, so a subclass needs {@link Ignore} to
+ * hide it from Quarkus. For one name, {@link #advance} and {@link #forget} never run concurrently.
  *
  * @param <P> the kind
  * @param <S> its status
  */
-public abstract class TenantController<P extends CustomResource<?, S>, S extends HasConditions> {
-  static final Duration LONGEST_RETRY = Duration.ofSeconds(15);
-  private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends HasConditions>
+    implements Reconciler<P> {
+  private static final Duration RESYNC_OVER_LIMIT = Duration.ofMinutes(1);
   private static final int WRITE_ATTEMPTS = 10;
 
   protected final KubernetesClient client;
+  protected final SerfClusterLookup clusters;
   protected final Clock clock;
-  private final Environment environment;
-  private final String name;
-  private final int limit;
-  private final StreamingClient<P> objects;
-  private final TenantCache<P> cache;
-  private final List<ListWatch<P>> watches;
-  private final WorkQueue queue;
+  final Kind<P> kind;
+  final KubernetesClient trimmingClient;
+  private final Leadership leadership;
+  private final Triggers triggers = new Triggers();
+
+  /** The SDK has an informer for each watched namespace, or one for all namespaces. */
+  private final List<RankedItemStore<P>> stores = new CopyOnWriteArrayList<>();
+
+  private final Map<String, Semaphore> threadsByNamespace = new ConcurrentHashMap<>();
 
   /** The objects that the subclass may hold state for. */
-  private final Map<ResourceID, P> reconciled = new ConcurrentHashMap<>();
+  private final Map<ResourceID, P> active = new ConcurrentHashMap<>();
 
-  private final Map<ResourceID, Integer> failures = new ConcurrentHashMap<>();
-
-  /** What all controllers of an operator share. */
+  /** What all reconcilers of an operator share. */
   public record Environment(
       KubernetesClient client,
+      SerfClusterLookup clusters,
       OperatorSettings settings,
       Leadership leadership,
-      Metrics metrics,
       Clock clock) {}
 
   /**
+   * What a reconciler watches.
+   *
    * @param limit the most objects of one namespace that are worked on
-   * @param fields must include the spec and the status
+   * @param annotations the annotations that are read, besides the spec and the status
+   * @param selector selects the objects that need work
    */
-  @SuppressWarnings("this-escape") // Nothing calls the subclass before start().
-  protected TenantController(Class<P> type, int limit, Fields fields, Environment environment) {
-    this.environment = environment;
-    this.limit = limit;
-    client = environment.client();
-    clock = environment.clock();
-    name = HasMetadata.getSingular(type);
-    objects = StreamingClient.of(client, type, fields);
-    queue = new WorkQueue(name, this::process);
-    cache = new TenantCache<>(objects, limit, new CacheOwner(), environment.leadership(), clock);
-    watches =
-        objects.inNamespaces(environment.settings().namespaces()).stream()
-            .map(source -> new ListWatch<>(source, cache, Duration.ZERO))
-            .toList();
+  public record Kind<P>(
+      Class<P> type,
+      Supplier<P> newObject,
+      int limit,
+      List<String> annotations,
+      FieldSelector selector) {
+    /** Watches all objects, without their annotations. */
+    public Kind(Class<P> type, Supplier<P> newObject, int limit) {
+      this(type, newObject, limit, List.of(), new FieldSelector());
+    }
   }
 
-  /** Reconciles an object, and returns the time until its next reconciliation. May block. */
-  protected abstract Duration reconcile(P object);
+  protected TenantReconciler(Kind<P> kind, Environment environment) {
+    this.kind = kind;
+    client = environment.client();
+    clusters = environment.clusters();
+    clock = environment.clock();
+    leadership = environment.leadership();
+    trimmingClient =
+        Fields.of("spec", "status")
+            .and(kind.annotations().stream().map("metadata.annotations."::concat).toList())
+            .withMaxSize(TenantLimits.FIELD_SIZE)
+            .trimmingClient(kind.type(), client);
+  }
 
-  /** Releases the state of an object that was deleted, or that needs no more work. */
+  /** Works on an object, and returns the time until its next reconciliation. May block. */
+  protected abstract Duration advance(P object);
+
+  /** Releases the state of an object that was deleted, is over a limit, or needs no more work. */
   protected void forget(P object) {}
 
-  /** Releases the state of an object that the next operator takes over. */
-  protected void onStop(P object) {
-    forget(object);
+  /** Releases all state after the last reconciliation. The next operator takes the objects over. */
+  protected void onStop() {
+    active.values().forEach(this::forget);
   }
 
-  /** The status of an object that is over a limit. Its spec may be incomplete or null. Pure. */
+  /** The status of an object that is over a limit. Its spec may be incomplete or null. */
   protected abstract S statusOverLimit(P object, Problem problem);
 
-  /** From when on an object needs work; {@link Instant#MAX} if it never will. Pure. */
-  protected Instant dueAt(P object) {
-    return Instant.EPOCH;
+  /** Orders the objects of one second. Those that a previous operator has worked on stay first. */
+  protected long sequenceOf(P object) {
+    var status = object.getStatus();
+    boolean wasActive =
+        status != null
+            && !status.conditions().isEmpty()
+            && !status.equals(statusOverLimit(object, tooMany()));
+    return wasActive ? 0 : ResourceNames.versionOf(object);
   }
 
-  /**
-   * Whether one reconciliation finishes the work on an object, and leaves no state. Such an object
-   * does not count towards the limit, and may be outdated when it is reconciled. Pure.
-   */
-  protected boolean needsOnlyHousekeeping(P object) {
-    return false;
+  /** Further event sources, which start and stop with the controller. */
+  protected List<EventSource<?, P>> eventSources() {
+    return List.of();
   }
 
-  /** The order of admission. Among objects of the same second, those that were admitted stay. */
-  protected Comparator<P> order() {
-    return Comparator.comparing((P object) -> object.getMetadata().getCreationTimestamp())
-        .thenComparing(object -> !wasAdmitted(object))
-        .thenComparing(ResourceNames::nameOf);
+  @Override
+  public final List<EventSource<?, P>> prepareEventSources(EventSourceContext<P> context) {
+    var sources = new ArrayList<>(eventSources());
+    sources.add(triggers);
+    return sources;
   }
 
-  /** Starts the watches, and does not wait for them. */
-  public void start() {
-    watches.forEach(ListWatch::start);
-  }
-
-  /** Returns whether all reconciliations have finished. */
-  public boolean stop() {
-    watches.forEach(ListWatch::close);
-    cache.close();
-    boolean hasFinished = queue.close(STOP_TIMEOUT);
-    reconciled.values().forEach(this::onStop);
-    return hasFinished;
-  }
-
-  /** The names of the watches that are not connected. */
-  public Stream<String> brokenWatches() {
-    return watches.stream().flatMap(watch -> watch.ifBroken().stream());
-  }
-
-  /** Whether the objects of all namespaces have been listed. */
-  public final boolean isListed() {
-    return watches.stream().allMatch(ListWatch::isListed);
-  }
-
-  /** The objects that are within the limit and need work. */
-  public final List<P> list() {
-    return cache.list();
-  }
-
-  /** Like {@link #list()}, for one namespace. */
-  public final List<P> list(String namespace) {
-    return cache.list(namespace);
-  }
-
-  /** Whether objects of a namespace wait because of the limit. */
-  protected final boolean hasBacklog(String namespace) {
-    return cache.hasBacklog(namespace);
-  }
-
-  /** Requests a reconciliation. Does not block. */
-  public final void trigger(ResourceID id) {
-    queue.add(id);
-  }
-
-  /** Requests a reconciliation of the matching objects. Does not block. */
-  public final void triggerAll(Predicate<? super P> matches) {
-    list().stream().filter(matches).map(ResourceID::fromResource).forEach(this::trigger);
-  }
-
-  private Optional<Duration> process(ResourceID id) {
-    var current = cache.get(id);
-    if (reconciled.get(id) instanceof P previous
-        && current.filter(it -> isSame(it, previous)).isEmpty()) {
-      forget(previous);
-      reconciled.remove(id);
-      failures.remove(id);
-      environment.metrics().cleanupDone(id, Map.of());
-    }
-    return current.map(
-        object ->
-            environment.leadership().leads()
-                ? reconcileOrRetry(id, object)
-                : Leadership.RECHECK_INTERVAL);
-  }
-
-  private Duration reconcileOrRetry(ResourceID id, P object) {
-    reconciled.put(id, object);
+  @Override
+  public final UpdateControl<P> reconcile(P object, Context<P> context)
+      throws InterruptedException {
+    var namespace = object.getMetadata().getNamespace();
+    var threads =
+        threadsByNamespace.computeIfAbsent(
+            namespace, _ -> new Semaphore(TenantLimits.THREADS, true));
+    threads.acquire();
     try {
-      var next =
-          environment
-              .metrics()
-              .timeControllerExecution(new Execution(name, id, () -> reconcile(object)));
-      failures.remove(id);
-      return next;
-    } catch (Exception e) {
-      environment.metrics().reconciliationFailed(object, null, e, Map.of());
-      return Collections.min(
-          List.of(FIRST_RETRY.multipliedBy(failures.merge(id, 1, Integer::sum)), LONGEST_RETRY));
+      var control = UpdateControl.<P>noUpdate();
+      var id = ResourceID.fromResource(object);
+      if (!triggers.isRunning()) {
+        return control;
+      }
+      if (context.isPrimaryResourceDeleted()) {
+        deactivate(id);
+      } else if (leadership.leads()) {
+        reconcileLatest(id).ifPresent(control::rescheduleAfter);
+      } else {
+        control.rescheduleAfter(Leadership.RECHECK_INTERVAL);
+      }
+      return control;
+    } finally {
+      threads.release();
+      if (count(namespace) == 0) {
+        threadsByNamespace.remove(namespace);
+      }
     }
+  }
+
+  private Optional<Duration> reconcileLatest(ResourceID id) {
+    var upToThis = withinLimitUpTo(id);
+    // The stubs before the object are read too, so that it cannot overtake them.
+    for (var older : upToThis) {
+      if (RankedItemStore.isStub(older)) {
+        read(older);
+      }
+    }
+    var object = find(id).orElse(null);
+    if (object == null || object.isMarkedForDeletion()) {
+      deactivate(id);
+      return Optional.empty();
+    }
+    var omitted = Fields.omittedFrom(object);
+    if (upToThis.isEmpty() || omitted.isPresent()) {
+      deactivate(id);
+      writeStatus(
+          object,
+          statusOverLimit(
+              object, omitted.map(TenantReconciler::tooLarge).orElseGet(this::tooMany)));
+      return Optional.of(RESYNC_OVER_LIMIT);
+    }
+    var previous = active.put(id, object);
+    if (previous != null && !isSame(previous, object)) {
+      forget(previous);
+    }
+    return Optional.of(advance(object));
+  }
+
+  private void deactivate(ResourceID id) {
+    var object = active.remove(id);
+    if (object != null) {
+      forget(object);
+    }
+  }
+
+  private static Problem tooLarge(String field) {
+    return Problem.permanent(
+        TenantLimits.EXCEEDED,
+        "the operator ignores this object, because %s is malformed or larger than %d KiB"
+            .formatted(field, TenantLimits.FIELD_SIZE >> 10));
+  }
+
+  private Problem tooMany() {
+    return Problem.temporary(
+        TenantLimits.EXCEEDED,
+        "the operator works on at most %d %s in each namespace, so this object waits until older ones are finished or deleted"
+            .formatted(kind.limit(), HasMetadata.getPlural(kind.type())));
   }
 
   /**
    * Writes a status that has changed, and returns the updated object.
    *
-   * @throws KubernetesClientException if the object is gone, or if its status has changed since it
-   *     was read, which means that another operator works on the object
+   * @throws KubernetesClientException if the object is gone, or if its status or the selected
+   *     annotations have changed since it was read, which means that another operator works on it
    */
   protected P writeStatus(P object, S status) {
-    var current = object;
-    for (int attempt = 1; !status.equals(current.getStatus()); attempt++) {
-      var version = current.getMetadata().getResourceVersion();
-      var patch =
-          client
-              .getKubernetesSerialization()
-              .asJson(
-                  List.of(
-                      Map.of(
-                          "op", "replace", "path", "/metadata/resourceVersion", "value", version),
-                      Map.of("op", "add", "path", "/status", "value", status)));
+    if (status.equals(object.getStatus())) {
+      return object;
+    }
+    return patchIfUnchanged(
+        object,
+        "status",
+        PatchType.JSON,
+        version ->
+            List.of(
+                Map.of("op", "replace", "path", "/metadata/resourceVersion", "value", version),
+                Map.of("op", "add", "path", "/status", "value", status)));
+  }
+
+  /** Sets annotations, under the same condition as {@link #writeStatus}. */
+  protected final P annotate(P object, Map<String, String> annotations) {
+    return patchIfUnchanged(
+        object,
+        null,
+        PatchType.JSON_MERGE,
+        version ->
+            Map.of("metadata", Map.of("resourceVersion", version, "annotations", annotations)));
+  }
+
+  private P patchIfUnchanged(
+      P object,
+      @Nullable String subresource,
+      PatchType type,
+      Function<String, Object> patchForVersion) {
+    var options =
+        new PatchContext.Builder()
+            .withPatchType(type)
+            .withFieldManager(ResourceNames.MANAGER)
+            .build();
+    var version = object.getMetadata().getResourceVersion();
+    for (int attempt = 1; ; attempt++) {
+      var patch = client.getKubernetesSerialization().asJson(patchForVersion.apply(version));
       try {
-        return written(
-            namespaceOf(object).patch(nameOf(object) + "/status", PatchType.JSON, patch));
+        return store(
+            trimmingClient.resource(object).subresource(subresource).patch(options, patch));
       } catch (KubernetesClientException e) {
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == WRITE_ATTEMPTS) {
           throw e;
         }
-        current =
-            namespaceOf(object)
-                .get(nameOf(object))
-                .map(this::written)
-                .filter(it -> isSame(it, object) && !it.isMarkedForDeletion())
-                .filter(it -> Objects.equals(it.getStatus(), object.getStatus()))
-                .orElseThrow(() -> e);
+        var current = read(object);
+        if (current == null || !isUnchanged(current, object)) {
+          throw e;
+        }
+        version = current.getMetadata().getResourceVersion();
       }
     }
-    return current;
   }
 
-  /** Sets an annotation, and returns the updated object. */
-  protected final P annotate(P object, String annotation, String value) {
-    return written(
-        namespaceOf(object)
-            .annotate(nameOf(object), object.getMetadata().getUid(), annotation, value));
+  private boolean isUnchanged(P current, P known) {
+    return isSame(current, known)
+        && !current.isMarkedForDeletion()
+        && Objects.equals(current.getStatus(), known.getStatus())
+        && current.getMetadata().getAnnotations().equals(known.getMetadata().getAnnotations());
   }
 
-  private P written(P object) {
-    cache.onWritten(object);
+  private @Nullable P read(P object) {
+    var current = trimmingClient.resource(object).get();
+    return current == null ? null : store(current);
+  }
+
+  /** The SDK's own cache of recent writes does not apply to lists. */
+  private P store(P object) {
+    stores.forEach(store -> store.update(object));
     return object;
   }
 
-  private StreamingClient<P> namespaceOf(P object) {
-    return objects.inNamespace(object.getMetadata().getNamespace());
+  /** Whether the objects of all namespaces have been listed. */
+  public final boolean isListed() {
+    return triggers.isRunning();
   }
 
-  private static boolean isSame(HasMetadata one, HasMetadata other) {
-    return one.getMetadata().getUid().equals(other.getMetadata().getUid());
+  /** The objects that are worked on. */
+  public final List<P> list() {
+    return namespaces().flatMap(namespace -> list(namespace).stream()).toList();
   }
 
-  private boolean wasAdmitted(P object) {
-    return object.getStatus() != null
-        && !object.getStatus().conditions().isEmpty()
-        && !isLimitReported(object);
+  /** The objects of a namespace that are worked on, oldest first. */
+  public final List<P> list(String namespace) {
+    return withinLimit(namespace)
+        .filter(
+            object ->
+                !RankedItemStore.isStub(object)
+                    && !object.isMarkedForDeletion()
+                    && Fields.omittedFrom(object).isEmpty())
+        .toList();
   }
 
-  private boolean isLimitReported(P object) {
-    return object.getStatus() != null
-        && object.getStatus().equals(statusOverLimit(object, limitOf(object)));
+  /** An object and all older ones of its namespace; empty if the object is over the limit. */
+  protected final List<P> withinLimitUpTo(ResourceID id) {
+    var objects = withinLimit(id.getNamespace().orElseThrow()).toList();
+    return objects.subList(
+        0, objects.stream().map(ResourceNames::nameOf).toList().indexOf(id.getName()) + 1);
   }
 
-  private Problem limitOf(P object) {
-    return Fields.omittedFrom(object).orElse(null) instanceof String field
-        ? Problem.permanent(
-            TenantLimits.EXCEEDED,
-            "the operator ignores this object, because %s is malformed or larger than %d KiB"
-                .formatted(field, Fields.MAX_SIZE >> 10))
-        : Problem.temporary(
-            TenantLimits.EXCEEDED,
-            "the operator works on at most %d %s in each namespace, so this object waits until older ones are finished or deleted"
-                .formatted(limit, object.getPlural()));
+  /** Whether objects of a namespace wait because of the limit. */
+  protected final boolean hasBacklog(String namespace) {
+    return count(namespace) > kind.limit();
   }
 
-  private final class CacheOwner implements TenantCache.Owner<P> {
-    @Override
-    public Instant dueAt(P object) {
-      if (object.isMarkedForDeletion()) {
-        return Instant.MAX;
+  /** Requests a reconciliation. Does not block. */
+  public final void trigger(ResourceID id) {
+    findOrStub(id).ifPresent(triggers::trigger);
+  }
+
+  final void triggerAll() {
+    namespaces().flatMap(this::withinLimit).forEach(triggers::trigger);
+  }
+
+  final ItemStore<P> newStore() {
+    var store =
+        new RankedItemStore<>(kind.newObject(), kind.limit(), this::sequenceOf, triggers::trigger);
+    stores.add(store);
+    return store;
+  }
+
+  /** The latest version of an object, if it is stored in full. */
+  final Optional<P> find(ResourceID id) {
+    return findOrStub(id).filter(object -> !RankedItemStore.isStub(object));
+  }
+
+  private Optional<P> findOrStub(ResourceID id) {
+    var key = id.getNamespace().orElseThrow() + "/" + id.getName();
+    return stores.stream().flatMap(store -> Stream.ofNullable(store.get(key))).findAny();
+  }
+
+  private Stream<String> namespaces() {
+    return stores.stream().flatMap(store -> store.namespaces().stream());
+  }
+
+  private Stream<P> withinLimit(String namespace) {
+    return stores.stream().flatMap(store -> store.withinLimit(namespace).stream());
+  }
+
+  private int count(String namespace) {
+    return stores.stream().mapToInt(store -> store.count(namespace)).sum();
+  }
+
+  /** Runs from the end of the first list until the controller stops. */
+  private final class Triggers extends TriggeringEventSource<Void, P> {
+    Triggers() {
+      super(Void.class, "triggers");
+    }
+
+    /** The SDK drops a plain event for an object that has only been a stub so far. */
+    void trigger(P object) {
+      if (isRunning()) {
+        getEventHandler()
+            .handleEvent(
+                new ResourceEvent(ResourceAction.UPDATED, ResourceID.fromResource(object), object));
       }
-      return Fields.omittedFrom(object).isPresent()
-          ? Instant.EPOCH
-          : TenantController.this.dueAt(object);
-    }
-
-    @Override
-    public Comparator<P> order() {
-      return TenantController.this.order();
-    }
-
-    @Override
-    public void onChange(ResourceID id, boolean isAdmitted) {
-      if (isAdmitted || reconciled.containsKey(id)) {
-        queue.add(id);
-      } else {
-        queue.remove(id);
-      }
-    }
-
-    @Override
-    public boolean needsPlace(P object) {
-      return Fields.omittedFrom(object).isEmpty() && !isHousekeeping(object);
-    }
-
-    private boolean isHousekeeping(P object) {
-      return Fields.omittedFrom(object).isEmpty() && needsOnlyHousekeeping(object);
-    }
-
-    @Override
-    public boolean isSettled(P object) {
-      return !isHousekeeping(object) && isLimitReported(object);
-    }
-
-    @Override
-    public void settle(P object) {
-      try {
-        if (isHousekeeping(object)) {
-          reconcile(object);
-        } else {
-          writeStatus(object, statusOverLimit(object, limitOf(object)));
-        }
-      } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-            && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-          throw e;
-        }
-      }
-    }
-  }
-
-  /** A reconciliation, as the SDK's metrics expect it. */
-  private record Execution(String controllerName, ResourceID resourceID, Supplier<Duration> work)
-      implements Metrics.ControllerExecution<Duration> {
-    @Override
-    public String name() {
-      return "reconcile";
-    }
-
-    @Override
-    public String successTypeName(Duration result) {
-      return "status";
-    }
-
-    @Override
-    public Map<String, Object> metadata() {
-      return Map.of();
-    }
-
-    @Override
-    public Duration execute() {
-      return work.get();
     }
   }
 }

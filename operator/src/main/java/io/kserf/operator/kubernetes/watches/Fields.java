@@ -1,11 +1,23 @@
 package io.kserf.operator.kubernetes.watches;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.impl.BaseClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +34,19 @@ public final class Fields {
       new Fields(JsonNodeFactory.instance.objectNode(), Long.MAX_VALUE);
 
   /** The largest size of a field of metadata or spec: its characters, and 8 for each value. */
-  public static final int MAX_SIZE = 16 << 10;
+  static final int MAX_SIZE = 16 << 10;
+
+  /** The parser accepts whatever the API server has stored, and remembers no field names. */
+  static final JsonFactory JSON =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .maxNestingDepth(Integer.MAX_VALUE)
+                  .build())
+          .build();
 
   private static final int SIZE_OF_A_VALUE = 8;
 
@@ -86,10 +110,48 @@ public final class Fields {
         (String) object.getMetadata().getAdditionalProperties().get(OMITTED));
   }
 
-  /** Removes a top-level field, so that {@link #omittedFrom} reports it. */
-  static ObjectNode omit(ObjectNode object, String field) {
-    object.withObjectProperty("metadata").put(OMITTED, field);
-    return object.without(field);
+  /** Sets the largest size of a field of metadata or spec, instead of {@link #MAX_SIZE}. */
+  public Fields withMaxSize(int size) {
+    return new Fields(selection, size);
+  }
+
+  /**
+   * Returns a client for one kind, whose requests and informers read only these fields. It uses the
+   * connections of the given client, and must not be closed.
+   */
+  public <R extends HasMetadata> KubernetesClient trimmingClient(
+      Class<R> type, KubernetesClient client) {
+    var deserializer =
+        new JsonDeserializer<R>() {
+          @Override
+          public R deserialize(JsonParser parser, DeserializationContext context)
+              throws IOException {
+            return read(parser, type, client);
+          }
+        };
+    var mapper =
+        new ObjectMapper(JSON.copy())
+            .registerModule(new SimpleModule().addDeserializer(type, deserializer));
+    var serialization = new KubernetesSerialization(mapper, false);
+    serialization.registerKubernetesResource(type);
+    serialization.registerKubernetesResource(Status.class); // A watch reports its errors with it.
+    return new KubernetesClientImpl(
+        client.getHttpClient(),
+        client.getConfiguration(),
+        client.adapt(BaseClient.class)::getExecutor,
+        serialization);
+  }
+
+  /** One object with a malformed spec must not end the list or watch of all others. */
+  <R> R read(JsonParser parser, Class<R> type, KubernetesClient client) throws IOException {
+    var object = read(parser);
+    var serialization = client.getKubernetesSerialization();
+    try {
+      return serialization.convertValue(object, type);
+    } catch (IllegalArgumentException _) {
+      object.withObjectProperty("metadata").put(OMITTED, "spec");
+      return serialization.convertValue(object.without("spec"), type);
+    }
   }
 
   /** Reads the object whose first token is the parser's current one, and no token after it. */

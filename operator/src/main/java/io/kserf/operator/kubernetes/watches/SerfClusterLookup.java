@@ -13,6 +13,7 @@ import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.common.resources.ResourceNames;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds the SerfCluster that another resource refers to. */
 public final class SerfClusterLookup {
@@ -20,7 +21,17 @@ public final class SerfClusterLookup {
   /** The condition reason if the SerfCluster does not allow the namespace of the resource. */
   public static final String NOT_ALLOWED = "NamespaceNotAllowed";
 
-  private SerfClusterLookup() {}
+  private final Function<NamespacedClusterRef, Optional<SerfCluster>> cache;
+  private final KubernetesClient client;
+
+  /**
+   * @param cache reads the watch of SerfClusters
+   */
+  public SerfClusterLookup(
+      Function<NamespacedClusterRef, Optional<SerfCluster>> cache, KubernetesClient client) {
+    this.cache = cache;
+    this.client = client;
+  }
 
   /**
    * Reads the SerfCluster that a namespaced resource refers to. A SerfService needs a separate
@@ -30,18 +41,19 @@ public final class SerfClusterLookup {
    * @throws ProblemException if the SerfCluster does not exist, or does not allow the namespace of
    *     the resource
    */
-  public static SerfCluster require(
-      HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
+  public SerfCluster require(HasMetadata referrer, ClusterRef reference) {
     var ref = reference.from(referrer);
     var namespace = referrer.getMetadata().getNamespace();
     var cluster =
-        find(ref.namespace(), ref.name(), client)
+        cache
+            .apply(ref)
+            .or(() -> find(ref.namespace(), ref.name(), client))
             .orElseThrow(() -> new ProblemException(notFound(ref.namespace(), ref.name())));
     var spec = cluster.getSpec();
     boolean isService = referrer instanceof SerfService;
     var allowed = isService ? spec.allowedServiceNamespaces() : spec.allowedNamespaces();
     var setting = isService ? "spec.allowedServiceNamespaces" : "spec.allowedNamespaces";
-    if (!namespace.equals(ref.namespace()) && !isAllowed(namespace, allowed, client)) {
+    if (!namespace.equals(ref.namespace()) && !isAllowed(namespace, allowed)) {
       throw ProblemException.permanent(
           NOT_ALLOWED,
           "SerfCluster %s does not allow a %s in namespace %s: ask its administrator to allow the namespace in %s"
@@ -51,17 +63,15 @@ public final class SerfClusterLookup {
   }
 
   /** Like {@link #require}, but also rejects an external cluster. See {@link #withoutAgents}. */
-  public static SerfCluster requireWithAgents(
-      HasMetadata referrer, ClusterRef reference, String task, KubernetesClient client) {
-    var cluster = require(referrer, reference, client);
+  public SerfCluster requireWithAgents(HasMetadata referrer, ClusterRef reference, String task) {
+    var cluster = require(referrer, reference);
     if (withoutAgents(cluster, task).orElse(null) instanceof Problem problem) {
       throw new ProblemException(problem);
     }
     return cluster;
   }
 
-  private static boolean isAllowed(
-      String namespace, AllowedNamespaces allowed, KubernetesClient client) {
+  private boolean isAllowed(String namespace, AllowedNamespaces allowed) {
     return switch (allowed.from()) {
       case SAME -> false;
       case ALL -> true;

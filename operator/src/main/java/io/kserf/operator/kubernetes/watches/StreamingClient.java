@@ -1,10 +1,7 @@
 package io.kserf.operator.kubernetes.watches;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
@@ -30,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -41,9 +37,10 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Reads objects whose size and number a tenant controls. The fabric8 client holds a whole page of
- * whole objects in memory. This client parses a response as it arrives, and holds only the selected
- * {@link Fields} of one object.
+ * Reads pods, ConfigMaps and other built-in kinds whose size and number a tenant controls, and that
+ * no schema of Kserf can bound. The fabric8 client holds a whole response in memory, and healing
+ * has no time for small pages. This client parses a response as it arrives, and holds only the
+ * selected {@link Fields} of one object.
  *
  * <p>Immutable. Requests block, and throw {@link KubernetesClientException} if they fail.
  *
@@ -54,18 +51,6 @@ public final class StreamingClient<R extends HasMetadata> {
 
   /** The API server ends each watch after this time, so that it checks the credentials again. */
   private static final String WATCH_SECONDS = "600";
-
-  /** The parser accepts whatever the API server has stored, and remembers no field names. */
-  private static final JsonFactory JSON =
-      JsonFactory.builder()
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNameLength(Integer.MAX_VALUE)
-                  .maxNestingDepth(Integer.MAX_VALUE)
-                  .build())
-          .build();
 
   private final KubernetesClient client;
   private final Class<R> type;
@@ -109,11 +94,6 @@ public final class StreamingClient<R extends HasMetadata> {
     return new StreamingClient<>(client, type, fields, name, parameters);
   }
 
-  /** Returns a client for each namespace, or one for all namespaces if the set is empty. */
-  public List<StreamingClient<R>> inNamespaces(Set<String> names) {
-    return names.isEmpty() ? List.of(this) : names.stream().map(this::inNamespace).toList();
-  }
-
   public StreamingClient<R> withLabels(String selector) {
     return with("labelSelector", selector);
   }
@@ -136,11 +116,6 @@ public final class StreamingClient<R extends HasMetadata> {
     var more = new TreeMap<>(parameters);
     more.put(parameter, value);
     return new StreamingClient<>(client, type, fields, namespace, more);
-  }
-
-  /** Whether the selected objects may be in this namespace. */
-  public boolean covers(String name) {
-    return namespace.isEmpty() || namespace.equals(name);
   }
 
   /** Passes each selected object to the consumer, and returns the list's resource version. */
@@ -191,7 +166,7 @@ public final class StreamingClient<R extends HasMetadata> {
     while (parser.nextFieldName() instanceof String field) {
       if (parser.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
         while (parser.nextToken() == JsonToken.START_OBJECT) {
-          consumer.accept(readObject(parser));
+          consumer.accept(fields.read(parser, type, client));
         }
       } else if (field.equals("metadata")) {
         metadata = Fields.ALL.read(parser);
@@ -236,7 +211,7 @@ public final class StreamingClient<R extends HasMetadata> {
       } else if (change == Change.ERROR) {
         throw new KubernetesClientException(Json.convert(Fields.ALL.read(parser), Status.class));
       } else {
-        consumer.accept(change, readObject(parser));
+        consumer.accept(change, fields.read(parser, type, client));
       }
     }
   }
@@ -273,18 +248,7 @@ public final class StreamingClient<R extends HasMetadata> {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
       throw new IOException("the response is not an object");
     }
-    return readObject(parser);
-  }
-
-  /** One object with a malformed spec must not end the list or watch of all others. */
-  private R readObject(JsonParser parser) throws IOException {
-    var object = fields.read(parser);
-    var serialization = client.getKubernetesSerialization();
-    try {
-      return serialization.convertValue(object, type);
-    } catch (IllegalArgumentException _) {
-      return serialization.convertValue(Fields.omit(object, "spec"), type);
-    }
+    return fields.read(parser, type, client);
   }
 
   private HttpRequest.Builder request(String path) {
@@ -332,7 +296,8 @@ public final class StreamingClient<R extends HasMetadata> {
 
   /** A complete body is not closed, because another request may be using its connection by then. */
   private static <T> T read(InputStream body, BodyReader<T> reader) throws IOException {
-    try (var parser = JSON.createParser(new InputStreamReader(body, StandardCharsets.UTF_8))) {
+    try (var parser =
+        Fields.JSON.createParser(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       var result = reader.read(parser);
       body.transferTo(OutputStream.nullOutputStream());
       return result;

@@ -161,4 +161,9 @@ public final class ResourceNames {
   public static long versionOf(HasMetadata object) {
     return Long.parseLong(object.getMetadata().getResourceVersion());
   }
+
+  /** Whether both are versions of one object, and not merely objects of the same name. */
+  public static boolean isSame(HasMetadata one, HasMetadata other) {
+    return one.getMetadata().getUid().equals(other.getMetadata().getUid());
+  }
 }

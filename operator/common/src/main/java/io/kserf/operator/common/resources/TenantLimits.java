@@ -34,12 +34,16 @@ public final class TenantLimits {
   /** The Leases that one fence releases. */
   public static final int LEASES = 100;
 
-  /** The threads for each kind. */
-  public static final int THREADS = 2;
+  /** The objects of a kind over its limit that get a status. Further objects wait without one. */
+  public static final int REPORTED = 50;
 
-  /**
-   * The shortest time between two repeated reconciliations, or two reports of a limit, of a kind.
-   */
+  /** The size of one field of a spec, in characters. */
+  public static final int FIELD_SIZE = 32 << 10;
+
+  /** The concurrent reconciliations for each kind. */
+  public static final int THREADS = 4;
+
+  /** How much longer a message waits for its next check, for each unfinished message before it. */
   public static final Duration PACE = Duration.ofMillis(50);
 
   private TenantLimits() {}

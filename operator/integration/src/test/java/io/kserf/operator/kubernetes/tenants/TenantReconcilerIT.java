@@ -17,14 +17,16 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import io.kserf.operator.kubernetes.OperatorSettings;
-import io.kserf.operator.kubernetes.watches.Fields;
+import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,12 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A controller with a limit of two SerfHandlers, at a real API server. */
 @ExtendWith(SharedApiServer.class)
 @Tag("full")
-class TenantControllerIT {
+class TenantReconcilerIT {
   private static final Duration SOON = Patience.DEADLINE;
 
   private ClusterFixture shop;
   private ClusterFixture bank;
-  private Controller controller;
+  private Admitting reconciler;
+  private TenantControllers controller;
 
   @BeforeEach
   void createNamespaces(ApiServer api) {
@@ -57,10 +60,16 @@ class TenantControllerIT {
             SOON,
             Set.of(shop.namespace, bank.namespace),
             AgentTimeouts.DEFAULT);
-    controller =
-        new Controller(
-            new TenantController.Environment(
-                api.client(), settings, Leadership.SOLE, Metrics.NOOP, Clock.systemUTC()));
+    var client = api.client();
+    var environment =
+        new TenantReconciler.Environment(
+            client,
+            new SerfClusterLookup(_ -> Optional.empty(), client),
+            settings,
+            Leadership.SOLE,
+            Clock.systemUTC());
+    reconciler = new Admitting(environment);
+    controller = new TenantControllers(List.of(reconciler), environment, Metrics.NOOP);
   }
 
   @AfterEach
@@ -74,12 +83,12 @@ class TenantControllerIT {
   @ValueSource(booleans = {true, false})
   void objectsOverTheLimitAreReportedAndTheOldestGetsTheNextPlace(boolean existAtTheStart) {
     if (!existAtTheStart) {
-      controller.start();
+      start();
     }
     List.of("a", "b", "c", "d").forEach(name -> create(shop, name, "{}"));
     create(bank, "a", "{}");
     if (existAtTheStart) {
-      controller.start();
+      start();
     }
     awaitReason(shop, "c", "LimitExceeded");
     awaitReason(shop, "d", "LimitExceeded");
@@ -94,7 +103,7 @@ class TenantControllerIT {
 
   @Test
   void anObjectThatIsTooLargeIsReportedAndIsAdmittedAfterItsCorrection() {
-    controller.start();
+    start();
     var expression =
         "{key: k, operator: In, values: %s}".formatted(Collections.nCopies(64, "v".repeat(63)));
     create(shop, "a", "{matchExpressions: %s}".formatted(Collections.nCopies(8, expression)));
@@ -108,17 +117,44 @@ class TenantControllerIT {
   }
 
   @Test
-  void finishedObjectsLeaveTheCache() {
-    controller.start();
-    var names = List.of("once-1", "once-2", "once-3", "once-4", "once-5");
-    names.forEach(name -> create(shop, name, "{}"));
+  void anObjectThatIsCreatedWhileItsNamesakeIsBeingForgottenIsReconciled() {
+    start();
+    create(shop, "a", "{}");
+    awaitReason(shop, "a", "Admitted");
 
-    names.forEach(name -> awaitReason(shop, name, "Admitted"));
-    await().atMost(SOON).until(() -> held().isEmpty());
+    reconciler.forgetting.lock();
+    try {
+      shop.client.resources(SerfHandler.class).inNamespace(shop.namespace).withName("a").delete();
+      await().atMost(SOON).until(reconciler.forgetting::hasQueuedThreads);
+      create(shop, "a", "{}");
+      create(shop, "b", "{}");
+      awaitReason(shop, "b", "Admitted");
+    } finally {
+      reconciler.forgetting.unlock();
+    }
+
+    awaitReason(shop, "a", "Admitted");
+  }
+
+  @Test
+  void metadataThatIsNotReadIsNotStored() {
+    create(shop, "a", "{}");
+    shop.api.kubectl("annotate", "serfhandler/a", "-n", shop.namespace, "note=text");
+    start();
+
+    awaitReason(shop, "a", "Admitted");
+    var metadata = reconciler.list().getFirst().getMetadata();
+    assertThat(metadata.getAnnotations()).isEmpty();
+    assertThat(metadata.getManagedFields()).isEmpty();
+  }
+
+  private void start() {
+    controller.start();
+    controller.lead();
   }
 
   private List<String> held() {
-    return controller.list(shop.namespace).stream().map(ResourceNames::nameOf).sorted().toList();
+    return reconciler.list(shop.namespace).stream().map(ResourceNames::nameOf).sorted().toList();
   }
 
   private static void create(ClusterFixture namespace, String name, String selector) {
@@ -131,26 +167,25 @@ class TenantControllerIT {
     return namespace.awaitHandler(name, status -> ClusterFixture.reason(status).equals(reason));
   }
 
-  /** An object whose name starts with {@code once} is finished after one reconciliation. */
-  private static final class Controller extends TenantController<SerfHandler, SerfHandlerStatus> {
+  private static final class Admitting extends TenantReconciler<SerfHandler, SerfHandlerStatus> {
     private static final Problem ADMITTED = Problem.temporary("Admitted", "");
 
-    Controller(Environment environment) {
-      super(SerfHandler.class, 2, Fields.of("spec", "status"), environment);
+    final ReentrantLock forgetting = new ReentrantLock();
+
+    Admitting(Environment environment) {
+      super(new Kind<>(SerfHandler.class, SerfHandler::new, 2), environment);
     }
 
     @Override
-    protected Duration reconcile(SerfHandler handler) {
+    protected Duration advance(SerfHandler handler) {
       writeStatus(handler, statusOverLimit(handler, ADMITTED));
       return SOON;
     }
 
     @Override
-    protected Instant dueAt(SerfHandler handler) {
-      return ResourceNames.nameOf(handler).startsWith("once")
-              && ClusterFixture.reason(handler.getStatus()).equals("Admitted")
-          ? Instant.MAX
-          : Instant.EPOCH;
+    protected void forget(SerfHandler handler) {
+      forgetting.lock();
+      forgetting.unlock();
     }
 
     @Override
