@@ -30,6 +30,9 @@ public final class AgentSessions {
   /** The delay before another agent is tried in parallel. */
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
+  /** A repeat waits longer, because another agent would send it as a new event. */
+  private static final Duration HEAD_START_OF_REPEAT = Duration.ofSeconds(1);
+
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(2);
 
   private final Supplier<List<AgentConnection>> answering;
@@ -37,6 +40,9 @@ public final class AgentSessions {
   private final AgentTimeouts timeouts;
   private final AtomicReference<@Nullable Idle> idle = new AtomicReference<>();
   private volatile String lastAgent = "";
+
+  /** An agent that has not answered for one repeat, and for which further repeats do not wait. */
+  private volatile String lostAgent = "";
 
   private record Idle(AgentConnection agent, RpcClient client) {}
 
@@ -65,7 +71,9 @@ public final class AgentSessions {
       throw new NoReachableAgentException("no agent answers");
     }
     byName.apply(lastAgent).filter(agents::contains).ifPresent(agents::addFirst);
-    byName.apply(previous).ifPresent(agents::addFirst);
+    if (!previous.equals(lostAgent)) {
+      byName.apply(previous).ifPresent(agents::addFirst);
+    }
     return List.copyOf(agents);
   }
 
@@ -102,13 +110,20 @@ public final class AgentSessions {
             }
           }
         };
+    boolean isRepeat = agents.getFirst().agent().name().equals(previous);
     for (int i = 0; i < CONCURRENT_ATTEMPTS; i++) {
-      after(HEAD_START.multipliedBy(i)).execute(attempts);
+      after((isRepeat ? HEAD_START_OF_REPEAT : HEAD_START).multipliedBy(i)).execute(attempts);
+    }
+    if (isRepeat) {
+      lostAgent = previous; // The answer of that agent undoes this.
     }
     var deadline = timeouts.connect().toMillis();
     try {
       var session = first.orTimeout(deadline, TimeUnit.MILLISECONDS).join();
       lastAgent = session.agent();
+      if (session.agent().equals(lostAgent)) {
+        lostAgent = "";
+      }
       return session;
     } catch (CompletionException e) {
       throw e.getCause() instanceof NoReachableAgentException none

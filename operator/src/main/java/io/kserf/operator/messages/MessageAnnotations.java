@@ -82,7 +82,7 @@ final class MessageAnnotations {
     return ResourceNames.annotation(message, ORIGINAL).equals(nameAndUid(message));
   }
 
-  private static String nameAndUid(HasMetadata message) {
+  static String nameAndUid(HasMetadata message) {
     return ResourceNames.nameOf(message) + "/" + message.getMetadata().getUid();
   }
 }

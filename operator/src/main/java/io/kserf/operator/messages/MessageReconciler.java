@@ -48,7 +48,7 @@ abstract class MessageReconciler<
   private static final Duration PATIENCE_AT_LIMIT = Duration.ofSeconds(10);
 
   final MessageSender<P, S> sender;
-  private final ExpiredMessages<P> expiredMessages;
+  private final FinishedMessages<P, S> finishedMessages;
 
   MessageReconciler(
       Class<P> type,
@@ -59,11 +59,7 @@ abstract class MessageReconciler<
       Environment environment) {
     super(new Kind<>(type, newObject, limit, MessageAnnotations.ALL, unfinished()), environment);
     sender = new MessageSender<>(this, agents, registry, environment);
-    expiredMessages =
-        new ExpiredMessages<>(
-            type,
-            message -> transitions(message).expiry(message.getSpec().ttlAfterFinished()),
-            environment);
+    finishedMessages = new FinishedMessages<>(type, this, environment);
   }
 
   private static FieldSelector unfinished() {
@@ -119,10 +115,12 @@ abstract class MessageReconciler<
     boolean isRecent =
         sent.isPresent()
             || now.isBefore(MessageSender.createdAt(message).plus(FREQUENT_RETRIES_FOR));
+    long position =
+        withinLimitUpTo(ResourceID.fromResource(message)).stream()
+            .filter(other -> sender.sent(other).isPresent() == sent.isPresent())
+            .count();
     return (isRecent ? FIRST_RETRY_INTERVAL : LATER_RETRY_INTERVAL)
-        .plus(
-            TenantLimits.PACE.multipliedBy(
-                withinLimitUpTo(ResourceID.fromResource(message)).size()));
+        .plus(TenantLimits.PACE.multipliedBy(position));
   }
 
   /**
@@ -166,12 +164,12 @@ abstract class MessageReconciler<
   protected void forget(P message) {
     sender.end(message);
     if (message.getSpec().ttlAfterFinished() instanceof String timeToLive) {
-      expiredMessages.schedule(clock.instant().plus(Durations.parse(timeToLive)));
+      finishedMessages.schedule(clock.instant().plus(Durations.parse(timeToLive)));
     }
   }
 
   @Override
   protected List<EventSource<?, P>> eventSources() {
-    return List.of(expiredMessages);
+    return List.of(finishedMessages);
   }
 }

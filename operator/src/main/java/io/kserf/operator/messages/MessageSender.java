@@ -257,7 +257,7 @@ final class MessageSender<
   }
 
   private P claim(P resource, String agent) {
-    if (isClaimed(resource)) {
+    if (isClaimed(resource) && MessageAnnotations.agent(resource).equals(agent)) {
       return resource;
     }
     var updated = reconciler.recordAttempts(resource, attemptsOf(resource) + 1, agent);

@@ -73,6 +73,12 @@ public final class SerfEventReconciler extends MessageReconciler<SerfEvent, Serf
 
   @Override
   Optional<Problem> blockerOf(SerfEvent event) {
+    if (sender.sent(event).isEmpty() && !isWatching(event.getMetadata().getNamespace())) {
+      return Optional.of(
+          Problem.temporary(
+              EventOrder.QUEUED,
+              "the operator is reconnecting its watch of SerfEvents, and may not know all earlier events"));
+    }
     var blockers = checkOrder(event);
     if (list(event.getMetadata().getNamespace()).stream()
         .noneMatch(other -> ResourceNames.isSame(other, event))) {

@@ -182,7 +182,16 @@ class SerfEventIT {
     fixture.awaitEvent("once", now -> now.phase() == MessagePhase.BROADCAST);
 
     operatorFixture.stopOperator();
+    fixture.api.kubectl(
+        "annotate", "serfevent/once", "-n", fixture.namespace, "kserf.io/original-");
     operatorFixture.startOperator();
+    await("the annotation is back")
+        .atMost(SOON)
+        .until(
+            () ->
+                fixture
+                    .find("serfevent/once", "{.metadata.annotations}")
+                    .contains("kserf.io/original"));
     fixture.event("another", "");
 
     fixture.awaitEvent("another", now -> now.phase() == MessagePhase.BROADCAST);

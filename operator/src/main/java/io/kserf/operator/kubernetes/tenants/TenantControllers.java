@@ -10,6 +10,8 @@ import io.javaoperatorsdk.operator.api.config.informer.InformerConfiguration;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
+import io.javaoperatorsdk.operator.health.InformerWrappingEventSourceHealthIndicator;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.rate.LinearRateLimiter;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -43,10 +46,7 @@ public final class TenantControllers {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * After this time, the SDK would reconcile with an incomplete list, and so in the wrong order.
-   */
-  private static final Duration LIST_TIMEOUT = Duration.ofDays(365);
+  private static final Duration SYNC_CHECK_INTERVAL = Duration.ofMillis(100);
 
   private final ConfigurationService sdk;
   private final List<Controller<?>> controllers = new ArrayList<>();
@@ -66,7 +66,6 @@ public final class TenantControllers {
                     .withExecutorService(Executors.newVirtualThreadPerTaskExecutor())
                     .withResourceCloner(new NoCopies())
                     .withMetrics(new AggregatedMetrics(List.of(metrics, new RecreatedObjects())))
-                    .withCacheSyncTimeout(LIST_TIMEOUT)
                     .withStopOnInformerErrorDuringStartup(false)
                     .checkingCRDAndValidateLocalModel(false));
     var watched = environment.settings().namespaces();
@@ -135,13 +134,42 @@ public final class TenantControllers {
     }
   }
 
+  /**
+   * The SDK's start returns after two minutes, or when it is interrupted, even if a list is
+   * incomplete.
+   */
   private static void start(Controller<?> controller) {
     try {
       controller.start(false);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      while (!hasSynced(controller)) {
+        Thread.sleep(SYNC_CHECK_INTERVAL);
+      }
+      reconcilerOf(controller)
+          .onListed(
+              controller
+                  .getEventSourceManager()
+                  .getControllerEventSource()
+                  .informerHealthIndicators());
+    } catch (InterruptedException _) {
+      throw new CancellationException("the operator is stopping");
     } catch (RuntimeException e) {
       LOG.error("the controller {} cannot start", controller.getConfiguration().getName(), e);
       throw e;
     }
+  }
+
+  private static boolean hasSynced(Controller<?> controller) {
+    for (InformerWrappingEventSourceHealthIndicator<?> source :
+        controller.getControllerHealthInfo().informerEventSourceHealthIndicators().values()) {
+      if (!source.informerHealthIndicators().values().stream()
+          .allMatch(InformerHealthIndicator::hasSynced)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Reconciles the objects of each kind, as soon as they are listed. */

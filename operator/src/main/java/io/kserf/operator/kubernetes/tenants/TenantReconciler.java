@@ -10,11 +10,13 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Ignore;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceAction;
@@ -75,6 +77,9 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
 
   /** The objects that the subclass may hold state for. */
   private final Map<ResourceID, P> active = new ConcurrentHashMap<>();
+
+  /** By the watched namespace; empty until all objects have been listed. */
+  private volatile Map<String, InformerHealthIndicator> informers = Map.of();
 
   /** What all reconcilers of an operator share. */
   public record Environment(
@@ -159,20 +164,27 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
     var threads =
         threadsByNamespace.computeIfAbsent(
             namespace, _ -> new Semaphore(TenantLimits.THREADS, true));
+    var control = UpdateControl.<P>noUpdate();
+    var id = ResourceID.fromResource(object);
     threads.acquire();
     try {
-      var control = UpdateControl.<P>noUpdate();
-      var id = ResourceID.fromResource(object);
       if (!triggers.isRunning()) {
         return control;
       }
       if (context.isPrimaryResourceDeleted()) {
-        deactivate(id);
+        deactivateIfGone(id);
       } else if (leadership.leads()) {
         reconcileLatest(id).ifPresent(control::rescheduleAfter);
       } else {
         control.rescheduleAfter(Leadership.RECHECK_INTERVAL);
       }
+      return control;
+    } catch (RuntimeException e) {
+      // After a failure, the SDK can lose a deletion that has arrived meanwhile.
+      if (findOrStub(id).isPresent()) {
+        throw e;
+      }
+      deactivate(id);
       return control;
     } finally {
       threads.release();
@@ -209,6 +221,15 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
       forget(previous);
     }
     return Optional.of(advance(object));
+  }
+
+  /** A reconciliation that had to wait may already have started on a new object of this name. */
+  private void deactivateIfGone(ResourceID id) {
+    var known = active.get(id);
+    var stored = find(id);
+    if (known != null && (stored.isEmpty() || !isSame(known, stored.get()))) {
+      deactivate(id);
+    }
   }
 
   private void deactivate(ResourceID id) {
@@ -311,7 +332,21 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
 
   /** Whether the objects of all namespaces have been listed. */
   public final boolean isListed() {
-    return triggers.isRunning();
+    return !informers.isEmpty();
+  }
+
+  final void onListed(Map<String, InformerHealthIndicator> byNamespace) {
+    informers = Map.copyOf(byNamespace);
+  }
+
+  /**
+   * Whether new objects arrive in the order of their creation. A repeated list is sorted by name.
+   */
+  protected final boolean isWatching(String namespace) {
+    var informer =
+        informers.get(
+            informers.containsKey(namespace) ? namespace : Constants.WATCH_ALL_NAMESPACES);
+    return informer != null && informer.isWatching();
   }
 
   /** The objects that are worked on. */
@@ -380,7 +415,7 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
     return stores.stream().mapToInt(store -> store.count(namespace)).sum();
   }
 
-  /** Runs from the end of the first list until the controller stops. */
+  /** Adds objects to the queue of the SDK. */
   private final class Triggers extends TriggeringEventSource<Void, P> {
     Triggers() {
       super(Void.class, "triggers");

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.impl.BaseClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
@@ -129,12 +130,21 @@ public final class Fields {
             return read(parser, type, client);
           }
         };
+    var eventDeserializer =
+        new JsonDeserializer<WatchEvent>() {
+          @Override
+          public WatchEvent deserialize(JsonParser parser, DeserializationContext context)
+              throws IOException {
+            return readEvent(parser, type, client);
+          }
+        };
     var mapper =
         new ObjectMapper(JSON.copy())
-            .registerModule(new SimpleModule().addDeserializer(type, deserializer));
+            .registerModule(
+                new SimpleModule()
+                    .addDeserializer(type, deserializer)
+                    .addDeserializer(WatchEvent.class, eventDeserializer));
     var serialization = new KubernetesSerialization(mapper, false);
-    serialization.registerKubernetesResource(type);
-    serialization.registerKubernetesResource(Status.class); // A watch reports its errors with it.
     return new KubernetesClientImpl(
         client.getHttpClient(),
         client.getConfiguration(),
@@ -142,7 +152,27 @@ public final class Fields {
         serialization);
   }
 
-  /** One object with a malformed spec must not end the list or watch of all others. */
+  /** Reads an event of a watch. The API server writes the type of an event before its object. */
+  WatchEvent readEvent(
+      JsonParser parser, Class<? extends HasMetadata> type, KubernetesClient client)
+      throws IOException {
+    var event = new WatchEvent();
+    while (parser.nextFieldName() instanceof String field) {
+      parser.nextToken();
+      if (field.equals("type")) {
+        event.setType(parser.getText());
+      } else if (!field.equals("object")) {
+        parser.skipChildren();
+      } else if ("ERROR".equals(event.getType())) {
+        event.setObject(ALL.read(parser, Status.class, client));
+      } else {
+        event.setObject(read(parser, type, client));
+      }
+    }
+    return event;
+  }
+
+  /** One object with a malformed spec or status must not end the list or watch of all others. */
   <R> R read(JsonParser parser, Class<R> type, KubernetesClient client) throws IOException {
     var object = read(parser);
     var serialization = client.getKubernetesSerialization();
@@ -150,7 +180,12 @@ public final class Fields {
       return serialization.convertValue(object, type);
     } catch (IllegalArgumentException _) {
       object.withObjectProperty("metadata").put(OMITTED, "spec");
+    }
+    try {
       return serialization.convertValue(object.without("spec"), type);
+    } catch (IllegalArgumentException _) {
+      object.withObjectProperty("metadata").put(OMITTED, "status");
+      return serialization.convertValue(object.without("status"), type);
     }
   }
 

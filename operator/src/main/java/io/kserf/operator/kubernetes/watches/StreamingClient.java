@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -57,15 +58,6 @@ public final class StreamingClient<R extends HasMetadata> {
   private final Fields fields;
   private final String namespace;
   private final Map<String, String> parameters;
-
-  /** The type of a watch event. A bookmark's object has only a resource version. */
-  enum Change {
-    ADDED,
-    MODIFIED,
-    DELETED,
-    BOOKMARK,
-    ERROR
-  }
 
   private interface BodyReader<T> {
     T read(JsonParser parser) throws IOException;
@@ -181,7 +173,7 @@ public final class StreamingClient<R extends HasMetadata> {
   }
 
   /** Passes the changes after a version to the consumer, until the API server ends the watch. */
-  void watch(long version, Runnable onConnected, BiConsumer<Change, R> consumer) {
+  void watch(long version, Runnable onConnected, BiConsumer<Watcher.Action, R> consumer) {
     var request =
         with("watch", "true")
             .with("allowWatchBookmarks", "true")
@@ -193,27 +185,14 @@ public final class StreamingClient<R extends HasMetadata> {
         parser -> {
           onConnected.run();
           while (parser.nextToken() == JsonToken.START_OBJECT) {
-            readEvent(parser, consumer);
+            var event = fields.readEvent(parser, type, client);
+            if (event.getObject() instanceof Status failure) {
+              throw new KubernetesClientException(failure);
+            }
+            consumer.accept(Watcher.Action.valueOf(event.getType()), type.cast(event.getObject()));
           }
           return parser;
         });
-  }
-
-  /** The API server writes the type of an event before its object. */
-  private void readEvent(JsonParser parser, BiConsumer<Change, R> consumer) throws IOException {
-    var change = Change.ERROR;
-    while (parser.nextFieldName() instanceof String field) {
-      parser.nextToken();
-      if (field.equals("type")) {
-        change = Change.valueOf(parser.getText());
-      } else if (!field.equals("object")) {
-        parser.skipChildren();
-      } else if (change == Change.ERROR) {
-        throw new KubernetesClientException(Json.convert(Fields.ALL.read(parser), Status.class));
-      } else {
-        consumer.accept(change, fields.read(parser, type, client));
-      }
-    }
   }
 
   /** Reads an object of the namespace; empty if it does not exist. */

@@ -2,6 +2,7 @@ package io.kserf.operator.kubernetes.watches;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.Watcher;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.DiffableMap;
 import java.net.HttpURLConnection;
@@ -156,10 +157,10 @@ public final class WatchCache<R extends HasMetadata, S> implements AutoCloseable
     version = listed;
   }
 
-  private void onChange(StreamingClient.Change change, R object) {
-    if (change == StreamingClient.Change.DELETED) {
+  private void onChange(Watcher.Action change, R object) {
+    if (change == Watcher.Action.DELETED) {
       set(ResourceNames.pathOf(object), null);
-    } else if (change != StreamingClient.Change.BOOKMARK) {
+    } else if (change != Watcher.Action.BOOKMARK) {
       set(ResourceNames.pathOf(object), summarize.apply(object).orElse(null));
     }
     version = ResourceNames.versionOf(object);

@@ -3,6 +3,11 @@ package io.kserf.operator.kubernetes.watches;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.WatchEvent;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +35,30 @@ class FieldsTest {
     assertThat(read(Fields.of("spec"), object))
         .isEqualTo("{\"metadata\":{\"omitted\":\"spec.b\"},\"spec\":{\"a\":1,\"c\":true}}");
     assertThat(read(Fields.ALL, object)).isEqualToIgnoringWhitespace(object);
+  }
+
+  @Test
+  void aWatchSurvivesAMalformedObjectAndRecognizesAnExpiredVersion() {
+    try (var client = new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
+      var serialization =
+          Fields.of("spec", "status")
+              .trimmingClient(SerfEvent.class, client)
+              .getKubernetesSerialization();
+
+      var added =
+          serialization.unmarshal(
+              """
+     {"type": "ADDED", "object": {"metadata": {}, "status": {"phase": "Other"}}}""",
+              WatchEvent.class);
+      var error =
+          serialization.unmarshal(
+              """
+     {"type": "ERROR", "object": {"code": 410}}""",
+              WatchEvent.class);
+
+      assertThat(Fields.omittedFrom((SerfEvent) added.getObject())).contains("status");
+      assertThat(((Status) error.getObject()).getCode()).isEqualTo(410);
+    }
   }
 
   private static String read(Fields fields, String json) throws IOException {
