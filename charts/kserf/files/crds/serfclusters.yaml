@@ -449,7 +449,7 @@ spec:
                               \ == 0"
                           - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                               \ and values have letters, digits, '-', '_' and '.'"
-                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                               \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
                         maxItems: 16
                         type: "array"
@@ -465,7 +465,7 @@ spec:
                         x-kubernetes-validations:
                         - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                             \ and values have letters, digits, '-', '_' and '.'"
-                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                             \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                     type: "object"
                 type: "object"
@@ -535,7 +535,7 @@ spec:
                               \ == 0"
                           - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                               \ and values have letters, digits, '-', '_' and '.'"
-                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                               \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
                         maxItems: 16
                         type: "array"
@@ -551,7 +551,7 @@ spec:
                         x-kubernetes-validations:
                         - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                             \ and values have letters, digits, '-', '_' and '.'"
-                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                             \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                     type: "object"
                 type: "object"
@@ -707,7 +707,7 @@ spec:
                           \ == 0"
                       - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                           \ and values have letters, digits, '-', '_' and '.'"
-                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                           \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
                     maxItems: 16
                     type: "array"
@@ -722,7 +722,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                         \ and values have letters, digits, '-', '_' and '.'"
-                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                         \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                 type: "object"
               packetSize:
@@ -954,7 +954,7 @@ spec:
                       \ == 'NoExecute')"
                   - message: "nodes have no such taint: keys are like topology.kubernetes.io/zone,\
                       \ and values have letters, digits, '-', '_' and '.'"
-                    rule: "(!has(self.key) || self.key == '' || self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))\
+                    rule: "(!has(self.key) || self.key == '' || self.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))\
                       \ && (!has(self.value) || self.value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                 maxItems: 32
                 type: "array"

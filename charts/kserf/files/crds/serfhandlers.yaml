@@ -126,6 +126,11 @@ spec:
                 minItems: 1
                 type: "array"
                 x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "the names in events may have 1024 bytes together: omit\
+                    \ the name to receive all events of a type"
+                  rule: "self.map(event, has(event.name) ? bytes(event.name).size()\
+                    \ : 0).sum() <= 1024"
               http:
                 description: "The request that each pod receives."
                 properties:
@@ -225,7 +230,7 @@ spec:
                           \ == 0"
                       - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                           \ and values have letters, digits, '-', '_' and '.'"
-                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                           \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
                     maxItems: 16
                     type: "array"
@@ -240,9 +245,14 @@ spec:
                     x-kubernetes-validations:
                     - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                         \ and values have letters, digits, '-', '_' and '.'"
-                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                         \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "the expressions of podSelector may have 64 values together:\
+                    \ give the pods a common label"
+                  rule: "!has(self.matchExpressions) || self.matchExpressions.map(term,\
+                    \ has(term.values) ? size(term.values) : 0).sum() <= 64"
             required:
             - "clusterRef"
             - "http"

@@ -150,13 +150,14 @@ spec:
                     \ name"
                   rule: "!self.startsWith('_serf_')"
               payload:
-                description: "The payload as text. Serf's limit for a query with its\
-                  \ name and memberSelector is 1024 bytes."
-                maxLength: 4096
+                description: "The payload as text, of at most 16 KiB. In the namespace\
+                  \ of the SerfCluster, the query is gossiped, and its name, payload\
+                  \ and memberSelector may have 1024 bytes together."
+                maxLength: 262144
                 type: "string"
               payloadBase64:
                 description: "The payload in base64, for binary data."
-                maxLength: 4096
+                maxLength: 262144
                 type: "string"
                 x-kubernetes-validations:
                 - message: "payloadBase64 must be base64 with padding and without\
@@ -249,13 +250,24 @@ spec:
                 \ set one of them"
               rule: "[has(self.payload), has(self.payloadBase64), has(self.payloadFrom)].filter(given,\
                 \ given).size() <= 1"
-            - message: "a query with its filters may have 1024 bytes: shorten the\
-                \ payload, or send a reference to it; and name members by a tag and\
-                \ not one by one"
-              rule: "bytes(self.name).size() + (has(self.payload) ? bytes(self.payload).size()\
+            - message: "a query in the namespace of its SerfCluster is gossiped, so\
+                \ its name, payload and memberSelector may have 1024 bytes together,\
+                \ and a query in another namespace may have a payload of 16384 bytes:\
+                \ shorten the payload, or send a version or a URL instead"
+              rule: "has(self.clusterRef.__namespace__) ? (has(self.payload) ? bytes(self.payload).size()\
                 \ : 0) + (has(self.payloadBase64) ? size(self.payloadBase64) / 4 *\
                 \ 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
+                \ ? 1 : 0) : 0) <= 16384 : bytes(self.name).size() + (has(self.payload)\
+                \ ? bytes(self.payload).size() : 0) + (has(self.payloadBase64) ? size(self.payloadBase64)\
+                \ / 4 * 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
                 \ ? 1 : 0) : 0) + (has(self.memberSelector) && has(self.memberSelector.names)\
+                \ ? self.memberSelector.names.map(node, bytes(node).size() + 1).sum()\
+                \ : 0) + (has(self.memberSelector) && has(self.memberSelector.tags)\
+                \ ? self.memberSelector.tags.map(tag, bytes(tag).size() + bytes(self.memberSelector.tags[tag]).size()).sum()\
+                \ : 0) <= 1024"
+            - message: "name and memberSelector may have 1024 bytes together: name\
+                \ members by a tag and not one by one"
+              rule: "bytes(self.name).size() + (has(self.memberSelector) && has(self.memberSelector.names)\
                 \ ? self.memberSelector.names.map(node, bytes(node).size() + 1).sum()\
                 \ : 0) + (has(self.memberSelector) && has(self.memberSelector.tags)\
                 \ ? self.memberSelector.tags.map(tag, bytes(tag).size() + bytes(self.memberSelector.tags[tag]).size()).sum()\

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -284,7 +285,8 @@ public final class ClusterHandlers {
             .map(
                 receiver -> receiver.endpoint(node.confirmedEpochs.getOrDefault(receiver.id(), 0L)))
             .toList();
-    return SyncRequests.of(name, endpoints, deliveries, clock.instant());
+    return SyncRequests.of(
+        name, endpoints, deliveries, clock.instant(), ThreadLocalRandom.current());
   }
 
   private synchronized void onReport(
@@ -308,6 +310,10 @@ public final class ClusterHandlers {
     node.error = error;
     node.confirmedEpochs.keySet().retainAll(states.keySet());
     running.forEach(delivery -> delivery.onSync(name, report.results()));
+    if (!report.results().isEmpty()) {
+      // Results make room for the next messages, so a long burst must not slow the polls down.
+      node.busySince = Optional.empty();
+    }
     confirmAddresses(name, node);
     if (node.isOutdated) {
       poll(name);

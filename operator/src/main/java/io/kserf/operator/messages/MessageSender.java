@@ -35,7 +35,6 @@ import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.HandlerSync;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -319,19 +318,12 @@ final class MessageSender<
     }
   }
 
-  /**
-   * Admission checks the size of an inline payload, but not of a payload in a ConfigMap or Secret.
-   */
   private byte[] payloadOf(P resource) {
     var spec = resource.getSpec();
-    var payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
-    int size = spec.name().getBytes(StandardCharsets.UTF_8).length + payload.length;
-    int limit = spec instanceof SerfQuerySpec ? 1024 : 512;
-    if (size > limit) {
-      throw new Unsendable(
-          "PayloadTooLarge",
-          "name and payload have %d bytes, and the limit is %d: send a version or a URL instead, and let the handler fetch the data"
-              .formatted(size, limit));
+    var namespace = resource.getMetadata().getNamespace();
+    var payload = Payload.read(spec, namespace, client);
+    if (Payload.sizeProblem(spec, namespace, payload).orElse(null) instanceof Problem problem) {
+      throw new Unsendable(problem.reason(), problem.message());
     }
     return payload;
   }

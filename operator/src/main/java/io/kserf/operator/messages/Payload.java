@@ -4,14 +4,18 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.common.MemberSelector;
 import io.kserf.api.v1alpha1.messages.KeyRef;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
+import io.kserf.api.v1alpha1.messages.SerfEventSpec;
+import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the payload of a SerfEvent or SerfQuery from its spec, a ConfigMap or a Secret. */
@@ -47,6 +51,57 @@ final class Payload {
     return message.payloadBase64() != null
         ? Base64.getDecoder().decode(message.payloadBase64())
         : Objects.requireNonNullElse(message.payload(), "").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Returns a problem if a message is too large for its path. Admission cannot check a payload in a
+   * ConfigMap or Secret, and does not know the path if {@code spec.clusterRef} has a namespace.
+   */
+  static Optional<Problem> sizeProblem(MessageSpec message, String namespace, byte[] payload) {
+    boolean isEvent = message instanceof SerfEventSpec;
+    var limits = isEvent ? MessageSpec.EVENT_LIMITS : MessageSpec.QUERY_LIMITS;
+    if (payload.length > MessageSpec.MAX_PAYLOAD_BYTES) {
+      return tooLarge("the payload has", payload.length, limits);
+    }
+    boolean isGossiped =
+        namespace.equals(Objects.requireNonNullElse(message.clusterRef().namespace(), namespace));
+    if (!isGossiped) {
+      return Optional.empty();
+    }
+    int size = sizeOf(message.name()) + payload.length;
+    if (isEvent && size > MessageSpec.MAX_GOSSIPED_EVENT_BYTES) {
+      return tooLarge("name and payload have", size, limits);
+    }
+    size += sizeOf(message.memberSelector());
+    if (size > MessageSpec.MAX_GOSSIPED_QUERY_BYTES) {
+      var cause = isEvent ? "an event with a memberSelector travels as a query; " : "";
+      return tooLarge(
+          "name, payload and memberSelector have", size, cause + MessageSpec.QUERY_LIMITS);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Problem> tooLarge(String subject, int size, String limits) {
+    return Optional.of(
+        Problem.permanent(
+            "PayloadTooLarge",
+            "%s %d bytes, but %s%s".formatted(subject, size, limits, MessageSpec.SIZE_ADVICE)));
+  }
+
+  /** Counts in the same way as {@link MessageSpec#FILTER_SIZE}. */
+  private static int sizeOf(MemberSelector selector) {
+    int size = 0;
+    for (var name : selector.names()) {
+      size += sizeOf(name) + 1;
+    }
+    for (var tag : selector.tags().entrySet()) {
+      size += sizeOf(tag.getKey()) + sizeOf(tag.getValue());
+    }
+    return size;
+  }
+
+  private static int sizeOf(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   private static <R extends HasMetadata> @Nullable R read(

@@ -190,6 +190,22 @@ class PodHandlersTest {
   }
 
   @Test
+  void theQueueHoldsAllThatTheOperatorSendsAtOnceEvenIfJsonEscapesEveryByte() {
+    var pod = pod("web").hangs();
+    handlers.onEvent(user(1, "deploy", "first"));
+    int count = 32;
+    var zeros = new byte[HandlerSync.MAX_ENDPOINT_BYTES / count];
+
+    for (int i = 0; i < count; i++) {
+      var message = new HandlerSync.Message("uid-" + i, false, "shop", "deploy", zeros, 0, false);
+      assertThat(sync(new HandlerSync.Delivery(message, LONG, List.of("web"))).results()).isEmpty();
+    }
+    pod.wakes();
+
+    await().until(() -> pod.requests().size() == count + 1);
+  }
+
+  @Test
   void failuresNameTheStatusAndWhatToCheck() {
     pod("missing").responds(404, "");
     pod("slow").hangs();

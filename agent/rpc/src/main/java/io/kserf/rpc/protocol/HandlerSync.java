@@ -18,6 +18,12 @@ public final class HandlerSync {
   /** The maximum number of endpoints, and of messages, in one request. */
   public static final int MAX_ENTRIES = 256;
 
+  /**
+   * The maximum {@link Message#contentBytes} of the unfinished messages that the operator hands to
+   * one endpoint. JSON needs up to six bytes for one, and the agent queues 256 KiB for a pod.
+   */
+  public static final int MAX_ENDPOINT_BYTES = 36 << 10;
+
   /** A pod's response to a query is truncated to this many bytes. */
   public static final int MAX_ANSWER_BYTES = 1024;
 
@@ -82,6 +88,11 @@ public final class HandlerSync {
       byte[] payload,
       long lamportTime,
       boolean coalesce) {
+    /** The size of the payload, and of the name, which a CloudEvent contains twice. */
+    public int contentBytes() {
+      return payload.length + 2 * name.getBytes(StandardCharsets.UTF_8).length;
+    }
+
     public Message withLamportTime(long time) {
       return new Message(uid, isQuery, namespace, name, payload, time, coalesce);
     }

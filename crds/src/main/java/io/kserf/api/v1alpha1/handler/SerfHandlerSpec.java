@@ -29,7 +29,13 @@ import org.jspecify.annotations.Nullable;
 public record SerfHandlerSpec(
     @JsonPropertyDescription("The cluster whose events are delivered.") @Required
         ClusterRef clusterRef,
-    @JsonPropertyDescription("The events and queries to deliver.") @Size(min = 1, max = 16)
+    @JsonPropertyDescription("The events and queries to deliver.")
+        @Size(min = 1, max = 16)
+        // A request to an agent repeats the names for each pod, and its size is limited.
+        @ValidationRule(
+            value = "self.map(event, has(event.name) ? bytes(event.name).size() : 0).sum() <= 1024",
+            message =
+                "the names in events may have 1024 bytes together: omit the name to receive all events of a type")
         List<EventFilter> events,
     @JsonPropertyDescription(
             "The names of ConfigMaps in this namespace that the pods mount as volumes. When one changes, the operator makes the kubelets refresh the volumes, and then calls the pods. Kubernetes does not report when a file has arrived, so the call is repeated at growing intervals.")
@@ -41,6 +47,11 @@ public record SerfHandlerSpec(
     @JsonPropertyDescription(
             "Selects the pods in this namespace that receive the events while they are ready. An empty selector selects all pods.")
         @Required
+        @ValidationRule(
+            value =
+                "!has(self.matchExpressions) || self.matchExpressions.map(term, has(term.values) ? size(term.values) : 0).sum() <= 64",
+            message =
+                "the expressions of podSelector may have 64 values together: give the pods a common label")
         LabelSelector podSelector,
     @JsonPropertyDescription("The request that each pod receives.") @Required Http http) {
 

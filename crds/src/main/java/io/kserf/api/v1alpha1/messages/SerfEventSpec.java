@@ -21,15 +21,17 @@ import org.jspecify.annotations.Nullable;
     message = "a SerfEvent is sent once, so its spec cannot change: create another SerfEvent")
 @ValidationRule(value = MessageSpec.ONE_PAYLOAD, message = MessageSpec.ONE_PAYLOAD_ADVICE)
 @ValidationRule(
-    value = MessageSpec.SIZE + " <= 512",
-    message =
-        "name and payload may have 512 bytes together: shorten the payload, or send a version or"
-            + " a URL instead")
+    value =
+        MessageSpec.FITS_PODS_OR + MessageSpec.SIZE + " <= " + MessageSpec.MAX_GOSSIPED_EVENT_BYTES,
+    message = MessageSpec.EVENT_LIMITS + MessageSpec.SIZE_ADVICE)
+@ValidationRule(value = MessageSpec.SMALL_SELECTOR, message = MessageSpec.SMALL_SELECTOR_ADVICE)
 @ValidationRule(
     value =
-        "!has(self.memberSelector) || " + MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
+        MessageSpec.MAY_BE_FOR_PODS
+            + " || !has(self.memberSelector) || (!has(self.memberSelector.tags) && !has(self.memberSelector.names)) || "
+            + MessageSpec.FITS_QUERY,
     message =
-        "an event with its memberSelector may have 1024 bytes, since it travels as a query: name members by"
+        "a gossiped event with its memberSelector may have 1024 bytes, since it travels as a query: name members by"
             + " a tag and not one by one")
 @ValidationRule(
     value =
@@ -46,11 +48,12 @@ public record SerfEventSpec(
         @Required
         @Size(min = 1, max = 512)
         String name,
-    @JsonPropertyDescription("The payload as text. Name and payload may have 512 bytes together.")
-        @Size(max = 4096)
+    @JsonPropertyDescription(
+            "The payload as text, of at most 16 KiB. In the namespace of the SerfCluster, the event is gossiped, and its name and payload may have 512 bytes together.")
+        @Size(max = MessageSpec.MAX_VALIDATED_CHARS)
         @Nullable String payload,
     @JsonPropertyDescription("The payload in base64, for binary data.")
-        @Size(max = 4096)
+        @Size(max = MessageSpec.MAX_VALIDATED_CHARS)
         @ValidationRule(
             value = "self.matches('" + MessageSpec.BASE64 + "')",
             message = MessageSpec.BASE64_ADVICE)

@@ -23,10 +23,9 @@ import org.jspecify.annotations.Nullable;
     message = "a SerfQuery is sent once, so its spec cannot change: create a copy to send it again")
 @ValidationRule(value = MessageSpec.ONE_PAYLOAD, message = MessageSpec.ONE_PAYLOAD_ADVICE)
 @ValidationRule(
-    value = MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
-    message =
-        "a query with its filters may have 1024 bytes: shorten the payload, or send a reference to"
-            + " it; and name members by a tag and not one by one")
+    value = MessageSpec.FITS_PODS_OR + MessageSpec.FITS_QUERY,
+    message = MessageSpec.QUERY_LIMITS + MessageSpec.SIZE_ADVICE)
+@ValidationRule(value = MessageSpec.SMALL_SELECTOR, message = MessageSpec.SMALL_SELECTOR_ADVICE)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record SerfQuerySpec(
@@ -40,12 +39,11 @@ public record SerfQuerySpec(
             message = "names that begin with _serf_ are Serf's own: choose another name")
         String name,
     @JsonPropertyDescription(
-            "The payload as text. Serf's limit for a query with its name and memberSelector is"
-                + " 1024 bytes.")
-        @Size(max = 4096)
+            "The payload as text, of at most 16 KiB. In the namespace of the SerfCluster, the query is gossiped, and its name, payload and memberSelector may have 1024 bytes together.")
+        @Size(max = MessageSpec.MAX_VALIDATED_CHARS)
         @Nullable String payload,
     @JsonPropertyDescription("The payload in base64, for binary data.")
-        @Size(max = 4096)
+        @Size(max = MessageSpec.MAX_VALIDATED_CHARS)
         @ValidationRule(
             value = "self.matches('" + MessageSpec.BASE64 + "')",
             message = MessageSpec.BASE64_ADVICE)

@@ -131,12 +131,33 @@ class AdmissionIT {
   }
 
   @Test
-  void nameAndPayloadOfAnEventHave512Bytes() {
+  void nameAndPayloadOfAGossipedEventHave512Bytes() {
     assertThat(api.accepted(event(payload("x".repeat(506))))).contains("coalesce: false");
     assertThat(api.refusal(event(payload("x".repeat(507)))))
-        .contains("name and payload may have 512 bytes together: shorten the payload");
+        .contains(
+            "name and payload may have 512 bytes together", "16384 bytes: shorten the payload");
     // Two bytes each.
     assertThat(api.refusal(event(payload("ä".repeat(254))))).contains("512 bytes together");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SerfEvent", "SerfQuery"})
+  void thePayloadOfAMessageForPodsHas16KiB(String kind) {
+    var message =
+        manifest(
+            kind,
+            "large",
+            "{clusterRef: {name: f, namespace: ns}, name: x, memberSelector: {names: [a]}, PAYLOAD}");
+    var text = "payload: " + "x".repeat(16_383);
+    var base64 = "payloadBase64: " + "AAAA".repeat(16_383 / 3);
+
+    for (var payload : List.of(text + "x", base64 + "AA==")) {
+      assertThat(api.accepted(message.replace("PAYLOAD", payload))).contains("kind: " + kind);
+    }
+    for (var payload : List.of(text + "xx", text + "ä", base64 + "AAA=")) {
+      assertThat(api.refusal(message.replace("PAYLOAD", payload)))
+          .contains("bytes together", "a payload of 16384 bytes");
+    }
   }
 
   @Test

@@ -79,7 +79,9 @@ final class Manifests {
       SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {tags: {a: '(b{1000}){1000}'}}} | take no repetition counts
       SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {zone: a}} | unknown field
       SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {names: [a, a]}} | Duplicate value
-      SerfEvent {clusterRef: {name: f}, name: x, payload: %s}    | 512 bytes together: shorten the payload
+      SerfEvent {clusterRef: {name: f}, name: x, payload: %s}    | 512 bytes together, and an event in another namespace may have a payload of 16384 bytes
+      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, memberSelector: {names: %n}} | name and memberSelector may have 1024 bytes
+      SerfQuery {clusterRef: {name: f}, name: x, payload: %s%s}  | 1024 bytes together, and a query in another namespace may have a payload of 16384 bytes
       SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {names: %n}} | 1024 bytes, since it travels as a query
       SerfEvent/sent {clusterRef: {name: f}, name: x, payload: a} => {clusterRef: {name: f}, name: x, payload: b} | create another SerfEvent
       SerfQuery {name: x}                                        | clusterRef
@@ -190,6 +192,13 @@ final class Manifests {
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a, hostPath: {path: /}}]}}} | unknown field
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [pods]}}} | podNetworks takes ranges
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {sparedPorts: [65536]}}} | sparedPorts takes ports
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchLabels: {%s/app: a}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchExpressions: [&e {key: a, operator: In, values: %n}, *e, *e, *e]}} | 64 values together
+      SerfHandler {clusterRef: {name: f}, events: [&e {type: User, name: €€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€€}, *e, *e, *e, *e, *e, *e, *e, *e], podSelector: {}, http: {port: 80}} | the names in events may have 1024 bytes
+      SerfHandler {clusterRef: {name: f}, events: [null], podSelector: {}, http: {port: 80}} | must be of type object
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 4294967376}} | spec.http.port
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 80.00000000001}} | spec.http.port
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: %s}} | http.port takes a number
       SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
       SerfHandler {clusterRef: {name: f}, events: [{type: MemberJoin, name: a}], podSelector: {}, http: {port: 80}} | only the types User and Query
       SerfHandler {clusterRef: {name: f}, events: [{type: User, name: 'a,query'}], podSelector: {}, http: {port: 80}} | should match
@@ -240,6 +249,9 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [10.244.0.0/16]}}}
       SerfHandler {clusterRef: {name: f, namespace: ns}, events: [{type: User}, {type: Query, name: a b}, {type: MemberFailed}], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
+      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, payload: %s%s}
+      SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, payload: %s%s}
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {matchExpressions: []}, http: {port: 80}}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
       SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, memberSelector: {tags: {env: 'prod|test'}, names: [a, b]}}
       SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {secretKeyRef: {name: c, key: k}}, coalesce: false}

@@ -102,6 +102,25 @@ class SerfHandlerIT {
   }
 
   @Test
+  void aBurstOfLargeEventsThatExceedsTheQueueOfAPodArrivesCompletelyAndInOrder() {
+    cluster.cluster(ALLOW_ALL);
+    var pod = shop.pod("web-1", node).hangs();
+    shop.handler("port: http");
+    shop.awaitReachable(1);
+    var payloads = new ArrayList<String>();
+    for (int version = 10; version <= 30; version++) {
+      payloads.add(version + "x".repeat(16_000));
+      shop.create("SerfEvent", "v" + version, "name: deploy, payload: " + payloads.getLast());
+    }
+    awaitPhase(shop, "v30", MessagePhase.DELIVERING);
+
+    pod.wakes();
+
+    awaitPhase(shop, "v30", MessagePhase.DELIVERED);
+    assertThat(pod.payloads()).isEqualTo(payloads);
+  }
+
+  @Test
   void aPodThatKserfHasMarkedGetsEventsUntilKubernetesReportsItsNodeNotReady() {
     cluster.cluster(ALLOW_ALL);
     shop.pod("web-1", node);

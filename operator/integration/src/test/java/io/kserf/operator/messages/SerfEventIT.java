@@ -337,8 +337,8 @@ class SerfEventIT {
     assertThat(
             ClusterFixture.message(
                 fixture.awaitEvent("big", now -> now.phase() == MessagePhase.FAILED)))
-        .startsWith(
-            "name and payload have 606 bytes, and the limit is 512: send a version or a URL");
+        .startsWith("name and payload have 606 bytes")
+        .contains("512 bytes", "16384 bytes");
   }
 
   @Test
