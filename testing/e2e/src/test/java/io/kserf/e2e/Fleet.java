@@ -88,7 +88,8 @@ final class Fleet implements AutoCloseable {
     times.measure("helm install --wait", () -> install(chart));
   }
 
-  private void install(List<String> chart) {
+  /** Installs the chart that these arguments of {@code helm install kserf} select. */
+  void install(List<String> chart) {
     var command = new ArrayList<>(List.of("upgrade", "--install", "kserf"));
     command.addAll(chart);
     command.add("--set=healing.enabled=true");
