@@ -90,7 +90,7 @@ public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
   public record Answer(String node, String pod, byte[] body, boolean isCut) {}
 
   /**
-   * @param changed is called when all agents were tried, and when all results are final; must not
+   * @param changed is called when all agents were tried, and when those that answer have reported all results; must not
    *     block
    */
   Delivery(
@@ -145,10 +145,9 @@ public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
       }
     }
     boolean wasLastNode = nodesNotTried.remove(node) && hasReachedAgents();
-    if (wasLastNode || (results.size() > before && targets().allMatch(results::containsKey))) {
-      changed.run();
-    }
-  }
+    if (wasLastNode || (results.size() > before && targets().noneMatch(this::isAwaited))) { changed.run(); } }
+
+private boolean isAwaited(Target target) { return !results.containsKey(target) && cluster.agentAnswers(target.node()); }
 
   /** Keeps only as many answers as a status can hold. */
   private HandlerSync.Result bounded(HandlerSync.Result result) {

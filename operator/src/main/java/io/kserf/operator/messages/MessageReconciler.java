@@ -110,7 +110,7 @@ abstract class MessageReconciler<
     var now = clock.instant();
     var sent = sender.sent(message);
     if (sent.isPresent() && sent.get().isRecent(now)) {
-      return SentMessage.USUAL_TIME;
+      return FIRST_RETRY_INTERVAL;
     }
     boolean isRecent =
         sent.isPresent()

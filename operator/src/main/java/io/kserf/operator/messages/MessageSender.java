@@ -89,7 +89,10 @@ final class MessageSender<
   private final SerfClusterLookup clusters;
   private final Clock clock;
 
-  /** The UIDs of the messages whose last recorded attempt this operator has yet to make. */
+  /** By UID, why a message had to wait at its last check. */
+private final Map<String, Problem> lastBlockers = new ConcurrentHashMap<>();
+
+/** The UIDs of the messages whose last recorded attempt this operator has yet to make. */
   private final Set<String> claimed = ConcurrentHashMap.newKeySet();
 
   /** By UID. A message stays until its final status is written, so that it is not sent twice. */
@@ -111,8 +114,9 @@ final class MessageSender<
     private static final long serialVersionUID = 1L;
 
     Unsendable(String reason, String message) {
-      super(Problem.permanent(reason, message));
-    }
+      this(Problem.permanent(reason, message)); }
+
+Unsendable(Problem problem) { super(problem); }
   }
 
   MessageSender(
@@ -144,7 +148,7 @@ final class MessageSender<
   }
 
   /** Stops following a message: its outcome is in the status, or is no longer needed. */
-  void end(P resource) {
+  void end(P resource) { lastBlockers.remove(resource.getMetadata().getUid());
     claimed.remove(resource.getMetadata().getUid());
     Optional.ofNullable(sent.remove(resource.getMetadata().getUid())).ifPresent(SentMessage::close);
   }
@@ -170,7 +174,7 @@ final class MessageSender<
       requireBeforeDeadline(resource);
       var exhausted = transitions.outOfAttempts();
       if (exhausted.isPresent()) {
-        throw new Unsendable(exhausted.get().reason(), exhausted.get().message());
+        throw new Unsendable(exhausted.get());
       }
       sendInTurn(resource, validate(resource));
     } catch (Unsendable e) {
@@ -239,21 +243,15 @@ final class MessageSender<
         .equals(resource.getSpec().clusterRef().from(resource).namespace());
   }
 
-  /** A queued message gets a status only if it is still queued at its next check. */
-  private void sendInTurn(P resource, Valid valid) {
-    var blocker = reconciler.blockerOf(resource);
-    if (blocker.isEmpty()) {
-      send(resource, chooseReceivers(resource, valid));
-    } else if (!blocker.get().reason().equals(EventOrder.QUEUED) || isClaimed(resource)) {
-      throw new ProblemException(blocker.get());
-    } else if (sentBefore(resource).isEmpty()) {
-      claim(
-          resource,
-          isGossiped(resource)
-              ? valid.agents().sessions().preferredAgent(MessageAnnotations.agent(resource))
-              : "");
-    }
-  }
+/** A queued message gets a status only if the queue has not moved since its last check. Otherwise the statuses of a long queue would slow that queue down. */
+private void sendInTurn(P resource, Valid valid) {
+ var blocker = reconciler.blockerOf(resource).orElse(null);
+ if (blocker == null) { send(resource, chooseReceivers(resource, valid)); return; }
+ var previous = lastBlockers.put(resource.getMetadata().getUid(), blocker);
+ if (!blocker.reason().equals(EventOrder.QUEUED) || blocker.equals(previous)) { throw new ProblemException(blocker); }
+ if (!isClaimed(resource) && sentBefore(resource).isEmpty()) {
+  var sessions = valid.agents().sessions();
+  claim(resource, isGossiped(resource) ? sessions.preferredAgent(MessageAnnotations.agent(resource)) : ""); } }
 
   private P claim(P resource, String agent) {
     if (isClaimed(resource) && MessageAnnotations.agent(resource).equals(agent)) {
@@ -322,10 +320,7 @@ final class MessageSender<
     var spec = resource.getSpec();
     var namespace = resource.getMetadata().getNamespace();
     var payload = Payload.read(spec, namespace, client);
-    if (Payload.sizeProblem(spec, namespace, payload).orElse(null) instanceof Problem problem) {
-      throw new Unsendable(problem.reason(), problem.message());
-    }
-    return payload;
+    var tooLarge = Payload.sizeProblem(spec, namespace, payload); if (tooLarge.isPresent()) { throw new Unsendable(tooLarge.get()); }return payload;
   }
 
   private static Predicate<String> nodesOf(MemberMatcher matcher, AgentReports reports) {

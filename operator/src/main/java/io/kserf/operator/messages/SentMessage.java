@@ -21,7 +21,7 @@ record SentMessage(
     Optional<RunningQuery> query,
     Delivery delivery) {
   /** Most messages finish within this time, and so need no status before their outcome. */
-  static final Duration USUAL_TIME = Duration.ofSeconds(1);
+  private static final Duration USUAL_TIME = Duration.ofSeconds(2);
 
   /** Gossip has reached the agents after this time, even if the operator has not. */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
@@ -32,12 +32,10 @@ record SentMessage(
       Optional<AgentSession.Receipt> receipt,
       Optional<QueryProgress> members,
       Delivery.Progress handlers) {
-    /** Whether the message has finished, or is known to take long. */
+    /** Whether the message has finished, has taken long, or waits only for receivers that are unreachable. */
     boolean isWorthWriting(Instant now) {
-      boolean isOver = handlers.isOver() && !areMembersIn(QueryProgress.State.RUNNING);
-      boolean hasFailures =
-          handlers.results().map(results -> !results.failures().isEmpty()).orElse(false);
-      return isOver || hasFailures || !now.isBefore(sendTime.plus(USUAL_TIME));
+      boolean areHandlersSettled = handlers.isOver() || handlers.results().map(results -> results.accepted() + results.failures().size() >= results.expected()).orElse(true);
+return (areHandlersSettled && !areMembersIn(QueryProgress.State.RUNNING)) || !now.isBefore(sendTime.plus(USUAL_TIME));
     }
 
     boolean areMembersIn(QueryProgress.State state) {

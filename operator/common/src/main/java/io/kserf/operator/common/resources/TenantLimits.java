@@ -37,7 +37,7 @@ public final class TenantLimits {
   /** The objects of a kind over its limit that get a status. Further objects wait without one. */
   public static final int REPORTED = 50;
 
-  /** The size of one field of a spec, in characters. */
+  /** The size of one field of the metadata or spec, in characters. The schemas allow less. */
   public static final int FIELD_SIZE = 32 << 10;
 
   /** The concurrent reconciliations for each kind. */

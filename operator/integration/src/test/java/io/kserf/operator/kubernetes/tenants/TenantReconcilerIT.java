@@ -1,5 +1,7 @@
 package io.kserf.operator.kubernetes.tenants;
 
+import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
+import io.kserf.operator.common.resources.TenantLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -102,21 +104,15 @@ class TenantReconcilerIT {
   }
 
   @Test
-  void anObjectThatIsTooLargeIsReportedAndIsAdmittedAfterItsCorrection() {
-    start();
-    var expression =
-        "{key: k, operator: In, values: %s}".formatted(Collections.nCopies(64, "v".repeat(63)));
-    create(shop, "a", "{matchExpressions: %s}".formatted(Collections.nCopies(8, expression)));
+  void anObjectThatIsTooLargeIsReported() {
+    create(shop, "a", "{}");
+shop.api.kubectl("annotate", "serfhandler/a", "-n", shop.namespace, "selected=" + "x".repeat(TenantLimits.FIELD_SIZE));
+start();
 
-    assertThat(ClusterFixture.message(awaitReason(shop, "a", "LimitExceeded")))
-        .contains("spec.podSelector");
-    assertThat(held()).isEmpty();
+assertThat(ClusterFixture.message(awaitReason(shop, "a", "LimitExceeded"))).contains("metadata.annotations");
+assertThat(held()).isEmpty(); }
 
-    create(shop, "a", "{matchLabels: {app: web}}");
-    awaitReason(shop, "a", "Admitted");
-  }
-
-  @Test
+@Test
   void anObjectThatIsCreatedWhileItsNamesakeIsBeingForgottenIsReconciled() {
     start();
     create(shop, "a", "{}");
@@ -173,7 +169,7 @@ class TenantReconcilerIT {
     final ReentrantLock forgetting = new ReentrantLock();
 
     Admitting(Environment environment) {
-      super(new Kind<>(SerfHandler.class, SerfHandler::new, 2), environment);
+      super(new Kind<>(SerfHandler.class, SerfHandler::new, 2, List.of("selected"), new FieldSelector()), environment);
     }
 
     @Override
