@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +131,15 @@ public final class Serf implements AutoCloseable {
   public void addSeeds(Collection<String> addresses, boolean replay) {
     var copy = List.copyOf(addresses);
     loop.run(() -> shell.addSeeds(copy, replay));
+  }
+
+  /**
+   * Makes this member respond when Kserf's operator asks which members have problems.
+   *
+   * @param condition is called on the gossip thread, and must not block
+   */
+  public void reportProblemsIf(BooleanSupplier condition) {
+    loop.run(() -> instance.reportProblemsIf(condition));
   }
 
   /**

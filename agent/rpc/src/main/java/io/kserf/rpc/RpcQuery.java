@@ -1,6 +1,7 @@
 package io.kserf.rpc;
 
 import io.kserf.rpc.protocol.RpcRequest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,15 @@ public record RpcQuery(
     boolean event) {
   public static RpcQuery of(String name, byte[] payload) {
     return new RpcQuery(name, payload, List.of(), Map.of(), true, 0, Duration.ZERO, false);
+  }
+
+  /**
+   * A query to which only those Kserf agents respond whose event handlers have problems. No handler
+   * receives it.
+   */
+  public static RpcQuery forProblems() {
+    var payload = "kserf-problems".getBytes(StandardCharsets.US_ASCII);
+    return new RpcQuery("_serf_ping", payload, List.of(), Map.of(), false, 0, Duration.ZERO, false);
   }
 
   RpcRequest toRequest() {

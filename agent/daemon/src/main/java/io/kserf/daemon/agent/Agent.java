@@ -75,6 +75,7 @@ public final class Agent implements AutoCloseable {
     events.add(handlers::onEvent);
     events.add(podHandlers::onEvent);
     handlers.start();
+    serf.reportProblemsIf(() -> !handlers.failures().isEmpty() || podHandlers.hasProblems());
     events.subscribeTo(serf.events());
     rawEvents.subscribeTo(serf.rawEvents());
   }

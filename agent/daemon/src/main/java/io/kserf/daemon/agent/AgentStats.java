@@ -26,6 +26,9 @@ public final class AgentStats {
     if (agent.podHandlers().size() > 0) {
       section(sections, "handlers").put("pods", String.valueOf(agent.podHandlers().size()));
     }
+    if (agent.podHandlers().hasProblems()) {
+      section(sections, "handlers").put("pod_problems", "true");
+    }
     for (TransportFailure failure : agent.serf().transportFailures()) {
       String transport = failure.transport().name().toLowerCase(Locale.ROOT);
       section(sections, transport + "_failures")

@@ -54,11 +54,11 @@ final class PodEndpoint implements AutoCloseable {
   // All guarded by this.
   private final Deque<Waiting> queue = new ArrayDeque<>();
   private @Nullable Waiting sending;
-  private HandlerSync.Endpoint settings;
+  private volatile HandlerSync.Endpoint settings;
   private List<HandlerFilter> filters = List.of();
   private long waitingBytes;
   private boolean hasBeenReady;
-  private String lastFailure = "";
+  private volatile String lastFailure = "";
 
   /**
    * A request, shared by all pods that receive the event.
@@ -139,6 +139,11 @@ final class PodEndpoint implements AutoCloseable {
   synchronized HandlerSync.EndpointState state() {
     return new HandlerSync.EndpointState(
         settings.id(), address.epoch(), address.isConfirmed(), address.error(), lastFailure);
+  }
+
+  /** The gossip thread calls this method, so it does not wait for this endpoint's lock. */
+  boolean hasProblem() {
+    return !lastFailure.isEmpty() || (settings.isReady() && !address.isConfirmed());
   }
 
   /** A pod that is still starting gets no events. */

@@ -72,6 +72,11 @@ public final class PodHandlers implements AutoCloseable {
     return endpoints.size();
   }
 
+  /** Whether a pod's latest event has failed, or the address of a ready pod is not confirmed. */
+  public boolean hasProblems() {
+    return endpoints.values().stream().anyMatch(PodEndpoint::hasProblem);
+  }
+
   /**
    * Replaces the endpoints, and delivers the messages that they have not received yet.
    *

@@ -61,6 +61,29 @@ class PodHandlersTest {
   }
 
   @Test
+  void aFailedEventIsAProblemUntilTheNextEventSucceeds() {
+    var pod = pod("web");
+    pod.responds(400, "");
+    handlers.onEvent(user(1, "deploy", "v1"));
+    await().until(handlers::hasProblems);
+
+    pod.responds(200, "");
+    handlers.onEvent(user(2, "deploy", "v2"));
+
+    await().until(() -> !handlers.hasProblems());
+  }
+
+  @Test
+  void aReadyPodWhosePortClosesIsAProblem() {
+    var pod = pod("web");
+    assertThat(handlers.hasProblems()).isFalse();
+
+    pod.close();
+
+    await().until(handlers::hasProblems);
+  }
+
+  @Test
   void anEventThatArrivesByGossipAndFromTheOperatorIsDeliveredOnceInEitherOrder() {
     var pod = pod("web");
 

@@ -56,6 +56,7 @@ import io.kserf.swim.table.Identities;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,7 @@ public final class SerfInstance {
   private final KeyManager keyManager;
   private final GracefulLeave gracefulLeave;
   private final Reaper reaper;
+  private BooleanSupplier hasProblems = () -> false;
   private final Reconnector reconnector;
 
   // SerfDelegate also uses these fields.
@@ -202,6 +204,10 @@ public final class SerfInstance {
       events.publishRecorded(query.toEvent());
     } else if (query.name().equals(NameConflict.QUERY)) {
       nameConflict.answer(query, table);
+    } else if (Queries.asksForProblems(query.name(), query.payload())) {
+      if (hasProblems.getAsBoolean()) {
+        query.respondOrLog(new byte[0]);
+      }
     } else if (!query.name().equals(Queries.PING) && !keyQueries.answer(query)) {
       context.reject(() -> "serf: Unhandled internal query '" + query.name() + "'");
     }
@@ -358,10 +364,15 @@ public final class SerfInstance {
   public long query(String name, byte[] payload, QueryParams params, QueryListener listener) {
     requireRunning();
     boolean plainPing = name.equals(Queries.PING) && payload.length == 0;
-    if (Queries.isInternal(name) && !plainPing) {
+    if (Queries.isInternal(name) && !plainPing && !Queries.asksForProblems(name, payload)) {
       throw new SerfException("Queries cannot contain the '" + Queries.PREFIX + "' prefix");
     }
     return queries.sendQuery(name, payload, params, listener);
+  }
+
+  /** Sets whether this member responds to a query that {@link Queries#asksForProblems}. */
+  public void reportProblemsIf(BooleanSupplier condition) {
+    hasProblems = condition;
   }
 
   /** Replaces this member's tags. Succeeds when the change has spread. */

@@ -82,8 +82,13 @@ public final class IncomingQuery implements ClusterEvent.Responder {
 
   /** Responds to one of Serf's own queries. A failure is only logged. */
   public void respondOrLog(SerfMessage response) {
+    respondOrLog(response.encode());
+  }
+
+  /** Like {@link #respond}, but logs a failure. */
+  public void respondOrLog(byte[] payload) {
     try {
-      respond(response.encode());
+      respond(payload);
     } catch (SerfException e) {
       context.reject(() -> "serf: Failed to respond to " + name() + " query: " + e.getMessage());
     }

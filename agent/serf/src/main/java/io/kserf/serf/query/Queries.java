@@ -11,8 +11,10 @@ import io.kserf.serf.wire.QueryMessage;
 import io.kserf.swim.Address;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.instance.Swim;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,12 @@ public final class Queries {
   public static final String PREFIX = "_serf_";
 
   public static final String PING = PREFIX + "ping";
+
+  /**
+   * The payload of a ping that asks which members have problems. HashiCorp's members ignore the
+   * payload of a ping, but would log any other internal query and run handlers for a user's query.
+   */
+  private static final byte[] PROBLEMS = "kserf-problems".getBytes(StandardCharsets.US_ASCII);
 
   private static final int TIMEOUT_MULT = 16;
   private static final int MIN_PROTOCOL = 4;
@@ -82,6 +90,11 @@ public final class Queries {
 
   public static boolean isInternal(String name) {
     return name.startsWith(PREFIX);
+  }
+
+  /** Whether a query asks the members that have problems to respond. */
+  public static boolean asksForProblems(String name, byte[] payload) {
+    return name.equals(PING) && Arrays.equals(payload, PROBLEMS);
   }
 
   public LamportClock clock() {

@@ -10,6 +10,7 @@ import io.kserf.serf.SerfTestCluster;
 import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.serf.Stranger;
 import io.kserf.serf.wire.QueryMessage;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,19 @@ class InternalQueriesInAClusterTest {
     cluster.advance(Duration.ofSeconds(5));
 
     assertThat(replies.received()).containsExactlyInAnyOrder("ack a", "ack b", "done");
+    assertThat(nodes).allSatisfy(node -> assertThat(node.seen.queries()).isEmpty());
+  }
+
+  @Test
+  void onlyMembersWithProblemsRespondToThePingThatAsksForThem() {
+    List<Node> nodes = cluster.startJoined("a", "b", "c");
+    nodes.getLast().serf.reportProblemsIf(() -> true);
+    var payload = "kserf-problems".getBytes(StandardCharsets.US_ASCII);
+
+    nodes.getFirst().serf.query("_serf_ping", payload, QueryParams.DEFAULT, replies);
+    cluster.advance(Duration.ofSeconds(5));
+
+    assertThat(replies.received()).containsExactly("c: ", "done");
     assertThat(nodes).allSatisfy(node -> assertThat(node.seen.queries()).isEmpty());
   }
 
