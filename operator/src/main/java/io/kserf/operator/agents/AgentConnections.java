@@ -4,6 +4,7 @@ import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.agents.connection.ConnectionPolicy;
 import io.kserf.operator.agents.connection.HandlerStats;
+import io.kserf.operator.agents.connection.PollSchedule;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
 import io.kserf.operator.agents.membership.DisagreementTracker;
@@ -19,6 +20,8 @@ import io.kserf.operator.common.agents.ObserverSelection;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcKeys;
+import io.kserf.rpc.RpcQuery;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,10 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -57,6 +62,11 @@ public final class AgentConnections implements AutoCloseable {
    */
   private static final Duration ANSWER_BATCH = Duration.ofSeconds(1);
 
+  private static final int POLL_BATCHES_PER_REFRESH = 5;
+
+  /** Every agent may respond to a query for problems, so larger clusters are queried less often. */
+  private static final int QUERIED_AGENTS_PER_REFRESH = 1000;
+
   private final AgentTimeouts timeouts;
   private final Runnable changed;
   private final BiConsumer<String, HandlerStats> pollListener;
@@ -66,6 +76,9 @@ public final class AgentConnections implements AutoCloseable {
 
   private final NodePortProber nodePortProber;
   private final ConnectionPolicy connectionPolicy = new ConnectionPolicy();
+  private final PollSchedule pollSchedule = new PollSchedule();
+  private final Thread poller = RepeatedWork.thread("agent-polls", this::pollNextBatch);
+  private final Thread problemFinder = RepeatedWork.thread("agent-problems", this::findProblems);
   private final DisagreementTracker disagreementTracker = new DisagreementTracker();
   private final Instant openedAt = Instant.now();
   private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
@@ -76,6 +89,7 @@ public final class AgentConnections implements AutoCloseable {
   private final TlsFiles files = new TlsFiles();
   private final CertificateTrustProbe certificateTrustProbe;
   private volatile List<String> controlPlaneNodes = List.of();
+  private volatile Set<String> unsettled = Set.of();
   private volatile AgentReports reports = AgentReports.NONE; // written while holding this
   private List<AgentEndpoint> endpoints = List.of(); // guarded by this
   private String token = ""; // guarded by this
@@ -102,6 +116,8 @@ public final class AgentConnections implements AutoCloseable {
     keyringClient.start();
 
     nodePortProber.start();
+    poller.start();
+    problemFinder.start();
   }
 
   /** When the operator started to watch this cluster. */
@@ -225,6 +241,60 @@ public final class AgentConnections implements AutoCloseable {
     }
   }
 
+  /** Polls every agent once, at a limited rate. */
+  public void pollAll() {
+    pollSchedule.request(reports.answeringAgents());
+  }
+
+  /**
+   * Sets the agents whose pods or members are not as they should be. They are polled regularly.
+   *
+   * @param agents must not be changed afterwards
+   */
+  public void setUnsettled(Set<String> agents) {
+    unsettled = agents;
+  }
+
+  private void pollNextBatch() throws InterruptedException {
+    Thread.sleep(timeouts.refresh().dividedBy(POLL_BATCHES_PER_REFRESH));
+    var batch = pollSchedule.nextBatch(reports);
+    if (connectionPolicy.isPolling()) {
+      batch.forEach(this::pollNow);
+    }
+  }
+
+  /**
+   * Requests polls of the agents that are known to have problems, and finds the others with one
+   * Serf query. An agent responds for as long as it has a problem, so a lost packet only causes a
+   * delay.
+   */
+  private void findProblems() throws InterruptedException {
+    var observers = observers();
+    if (!connectionPolicy.isPolling() || observers.isEmpty()) {
+      Thread.sleep(timeouts.refresh());
+      return;
+    }
+    pollSchedule.request(unsettled);
+    pollSchedule.request(scriptProblems().keySet());
+    var observer = observers.get(ThreadLocalRandom.current().nextInt(observers.size()));
+    try (var client = observer.newClient()) {
+      client.query(RpcQuery.forProblems(), this::onProblemResponse);
+      Thread.sleep(
+          timeouts
+              .refresh()
+              .multipliedBy(Math.ceilDiv(reports.size(), QUERIED_AGENTS_PER_REFRESH)));
+    } catch (RpcException _) {
+      // The observer's own connection reports why it does not answer.
+      Thread.sleep(timeouts.refresh());
+    }
+  }
+
+  private void onProblemResponse(RpcQueryRecord record) {
+    if (record instanceof RpcQueryRecord.Response response && reports.answers(response.from())) {
+      pollSchedule.request(List.of(response.from()));
+    }
+  }
+
   /** The statistics of the agents that answer and whose scripts have a problem, by agent. */
   public synchronized SortedMap<String, HandlerStats> scriptProblems() {
     var problems = new TreeMap<String, HandlerStats>();
@@ -318,6 +388,8 @@ public final class AgentConnections implements AutoCloseable {
     keyringClient.close();
 
     nodePortProber.close();
+    poller.interrupt();
+    problemFinder.interrupt();
     connections.values().forEach(AgentConnection::close);
     if (!connections.isEmpty()) {
       agentsWhenClosed = List.copyOf(connections.keySet());
@@ -367,6 +439,9 @@ public final class AgentConnections implements AutoCloseable {
       var report = connection.report();
       var previous = reports.of(agent).orElseThrow();
       reports = reports.with(agent, report);
+      if (previous.answers() && !report.answers()) {
+        pollSchedule.onAgentLost();
+      }
       boolean hasProblems =
           connection.handlerStats().hasProblems() || !connection.blockedPaths().isEmpty();
       withProblems.compute(agent, (_, _) -> hasProblems ? connection : null);

@@ -3,6 +3,7 @@ package io.kserf.operator.agents;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.kserf.operator.agents.connection.HandlerStats;
 import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.operator.common.agents.LostMachines;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
@@ -44,10 +45,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
 
   /** Called after each poll that an agent has answered. Must not block. */
   public interface PollListener {
-    /**
-     * @param hasEndpoints whether the agent delivers events to any pods
-     */
-    void onPoll(ResourceID cluster, String agent, boolean hasEndpoints);
+    void onPoll(ResourceID cluster, String agent, HandlerStats stats);
   }
 
   public AgentEventSource(AgentTimeouts timeouts) {
@@ -64,7 +62,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
             new AgentConnections(
                 timeouts,
                 () -> onAgentChange(id),
-                (agent, stats) -> pollListener.onPoll(id, agent, stats.hasEndpoints())));
+                (agent, stats) -> pollListener.onPoll(id, agent, stats)));
   }
 
   /** Sets the only listener for polls. */

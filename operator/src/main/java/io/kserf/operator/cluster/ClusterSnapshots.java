@@ -11,6 +11,7 @@ import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.util.DiffableMap;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
 import io.kserf.operator.kubernetes.watches.TrimmedItemStore;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,19 @@ final class ClusterSnapshots {
     ClusterSnapshots of(SerfCluster cluster) {
       return open(cluster, "", _ -> new ClusterSnapshots());
     }
+  }
+
+  /** The nodes whose agents have started since the last call of {@link #nodes}. */
+  List<String> startedAgents(DiffableMap<AgentPod> newPods) {
+    var started = new ArrayList<String>();
+    for (var key : newPods.differingKeys(pods)) {
+      if (newPods.get(key) instanceof AgentPod pod
+          && pods.get(key) instanceof AgentPod earlier
+          && pod.hasStartedSince(earlier)) {
+        started.add(pod.node());
+      }
+    }
+    return started;
   }
 
   /** Returns the previous instance if only irrelevant fields have changed, such as heartbeats. */

@@ -14,6 +14,7 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.agents.membership.DisagreementTracker;
 import io.kserf.operator.cluster.certificates.CertificateRotation;
 import io.kserf.operator.cluster.certificates.CertificateRotation.CertificateState;
@@ -160,6 +161,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             ? resources.certificates()
             : certificateRotation.advance(cluster, resources.certificates(), connections);
     var observed = observe(resources, snapshots, certificates, connections, context);
+    connections.setUnsettled(observed.agents().unsettled());
     var plan = AgentPlan.from(observed);
     var memberList = observed.mergeMembers();
     var keyPlans =
@@ -262,6 +264,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       AgentConnections connections,
       Context<SerfCluster> context) {
     var now = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS);
+    var pods = watches.pods();
+    // Gossip does not report an agent that restarts before any member has missed it.
+    for (var node : snapshots.startedAgents(pods)) {
+      connections.to(node).ifPresent(AgentConnection::expectStart);
+    }
     var daemonSet =
         watches
             .get(DaemonSet.class, ResourceNames.agents(cluster))
@@ -277,7 +284,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         cluster,
         watches,
         now,
-        snapshots.nodes(cluster, nodes.snapshot(), watches.pods()),
+        snapshots.nodes(cluster, nodes.snapshot(), pods),
         daemonSet,
         keys,
         rpcTokenProvider.credentials(cluster, keys, context.getClient()),

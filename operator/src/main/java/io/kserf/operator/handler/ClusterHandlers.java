@@ -1,6 +1,7 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.operator.agents.connection.HandlerStats;
 import io.kserf.operator.common.agents.AgentReport;
 import io.kserf.operator.common.resources.ProblemException;
 import io.kserf.operator.common.resources.TenantLimits;
@@ -39,8 +40,8 @@ public final class ClusterHandlers {
   private static final Duration MAX_PAUSE_WHILE_DELIVERING = Duration.ofSeconds(2);
 
   /**
-   * The interval between polls of an idle agent. It grows as needed to stay below ten polls per
-   * second in total.
+   * The interval between polls of an agent with a lasting problem. It grows as needed to stay below
+   * ten polls per second in total.
    */
   private static final Duration IDLE_PAUSE = Duration.ofSeconds(15);
 
@@ -53,6 +54,9 @@ public final class ClusterHandlers {
   private final Map<ResourceID, Registration> handlers = new HashMap<>();
   private final Map<String, Node> nodes = new HashMap<>();
   private final List<Delivery> deliveries = new ArrayList<>();
+
+  /** The nodes whose polls were due while this operator was not allowed to send requests. */
+  private final Set<String> postponed = new HashSet<>();
 
   /** The agents of the cluster. */
   interface Agents {
@@ -91,7 +95,7 @@ public final class ClusterHandlers {
     Set<String> excess = Set.of();
     @Nullable RuntimeException error;
     Optional<Instant> busySince = Optional.empty();
-    CompletableFuture<Boolean> nextPoll = new CompletableFuture<>();
+    CompletableFuture<Boolean> nextPoll = CompletableFuture.completedFuture(true);
     boolean isConfirming;
     boolean isPolling;
 
@@ -151,14 +155,28 @@ public final class ClusterHandlers {
     List.copyOf(nodes.keySet()).forEach(this::pollNow);
   }
 
-  /** Polls an agent that has come back, has restarted, or has endpoints of a previous operator. */
-  synchronized void onAgentAnswered(String name, boolean hasEndpoints) {
-    if (nodes.get(name) instanceof Node node
-        ? node.isOutdated || hasEndpoints == node.states.isEmpty()
-        : hasEndpoints
-            || deliveries.stream().anyMatch(delivery -> delivery.nodes().contains(name))) {
+  /**
+   * Polls an agent that has come back, has restarted, has a new problem with a pod, or has
+   * endpoints of a previous operator.
+   */
+  synchronized void onAgentAnswered(String name, HandlerStats stats) {
+    if (needsPoll(name, stats)) {
       pollNow(name);
     }
+    if (agents.isActive()) {
+      List.copyOf(postponed).forEach(this::poll);
+    }
+  }
+
+  private boolean needsPoll(String name, HandlerStats stats) {
+    var node = nodes.get(name);
+    if (node == null) {
+      return stats.hasEndpoints()
+          || deliveries.stream().anyMatch(delivery -> delivery.nodes().contains(name));
+    }
+    return node.isOutdated
+        || stats.hasEndpoints() == node.states.isEmpty()
+        || (stats.hasPodProblems() && node.nextPoll.isDone());
   }
 
   private void pollNow(String name) {
@@ -169,14 +187,19 @@ public final class ClusterHandlers {
   private synchronized void poll(String name) {
     var node = node(name);
     node.isOutdated = true;
+    postponed.remove(name);
     if (node.isPolling) {
       return;
     }
-    if (agents.isActive() && agentAnswers(name)) {
+    if (!agentAnswers(name)) {
+      if (node.receivers.isEmpty()) {
+        nodes.remove(name);
+      }
+    } else if (agents.isActive()) {
       node.isPolling = true;
       Thread.ofVirtual().name("handlers-" + name).start(() -> synchronize(name));
-    } else if (node.receivers.isEmpty()) {
-      nodes.remove(name);
+    } else {
+      postponed.add(name);
     }
   }
 
@@ -259,6 +282,7 @@ public final class ClusterHandlers {
     List<Delivery> running;
     synchronized (this) {
       node(name).isOutdated = false;
+      postponed.remove(name);
       running = List.copyOf(deliveries);
     }
     var report = new HandlerSync.Report(List.of(), List.of());
@@ -383,6 +407,12 @@ public final class ClusterHandlers {
     if (!isBusy && node.receivers.isEmpty()) {
       nodes.remove(name);
       return;
+    }
+    boolean hasFailures =
+        node.error != null
+            || node.states.values().stream().anyMatch(state -> !state.lastFailure().isEmpty());
+    if (!isBusy && !hasFailures) {
+      return; // The agent's statistics will show the next problem.
     }
     long longest =
         timeLeft

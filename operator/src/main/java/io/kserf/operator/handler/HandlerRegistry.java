@@ -5,6 +5,7 @@ import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.agents.connection.HandlerStats;
 import io.kserf.operator.common.agents.AgentReport;
 import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.rpc.RpcException;
@@ -80,6 +81,8 @@ public final class HandlerRegistry {
       if ((isLate || reconciler.list().stream().noneMatch(handler -> isLoading(handler, cluster)))
           && synchronizing.add(cluster)) {
         of(cluster).pollAll();
+        // Any other agent may still have the endpoints of a previous operator.
+        agents.find(cluster.namespace(), cluster.name()).ifPresent(AgentConnections::pollAll);
       }
     }
     return synchronizing.contains(cluster);
@@ -120,10 +123,10 @@ public final class HandlerRegistry {
     }
   }
 
-  private void onPoll(ResourceID id, String agent, boolean hasEndpoints) {
+  private void onPoll(ResourceID id, String agent, HandlerStats stats) {
     var cluster = new NamespacedClusterRef(id.getNamespace().orElseThrow(), id.getName());
     if (startIfLoaded(cluster)) {
-      of(cluster).onAgentAnswered(agent, hasEndpoints);
+      of(cluster).onAgentAnswered(agent, stats);
     }
   }
 

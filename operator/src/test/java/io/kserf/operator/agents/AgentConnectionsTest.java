@@ -14,6 +14,7 @@ import io.kserf.operator.common.agents.AgentSample;
 import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.operator.common.agents.ObserverSelection;
 import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.Arrays;
@@ -383,6 +384,54 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
 
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
     assertThat(changes).hasValueLessThan(all.size());
+  }
+
+  @Test
+  void anAgentThatRespondsToTheQueryForProblemsIsPolledUntilItHasNone() {
+    var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 1);
+    clusterOf(all.toArray(FakeAgent[]::new));
+    awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
+    var polled =
+        all.stream()
+            .filter(agent -> !cluster.to(agent.agent().name()).orElseThrow().isObserver())
+            .toList();
+    var failing = polled.getLast();
+    var healthy = polled.get(polled.size() - 2);
+
+    all.forEach(
+        agent -> agent.answers(new RpcQueryRecord.Response(failing.agent().name(), new byte[0])));
+    awaitThat(() -> failing.connections() > healthy.connections() + 3);
+    failing.reportsFailedScripts(Map.of("deploy.sh", "exit status 1"));
+    awaitThat(() -> cluster.scriptProblems().containsKey(failing.agent().name()));
+
+    all.forEach(FakeAgent::answers);
+    failing.reportsFailedScripts(Map.of());
+    awaitThat(() -> cluster.scriptProblems().isEmpty());
+  }
+
+  @Test
+  void anAgentThatIsStartingIsPolledAgainWithoutBackoff() {
+    var a = start("a");
+    a.cutsAnswers(true);
+    var polling = new ConnectionPolicy();
+    polling.setAgentCount(5_000);
+    var timeouts = patientWithPauses(PATIENT.refresh(), QUICK.backoffMin(), PATIENT.refresh());
+    try (var files = new TlsFiles();
+        var connection =
+            new AgentConnection(
+                a.agent(),
+                FakeAgent.credentials("token"),
+                files,
+                timeouts,
+                polling,
+                () -> {},
+                _ -> {})) {
+      connection.start();
+
+      connection.expectStart();
+
+      awaitThat(() -> a.connections() > 5);
+    }
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -65,6 +66,7 @@ public final class FakeAgent implements AutoCloseable {
   private volatile Function<RpcRequest.SyncHandlers, HandlerSync.Report> handlers =
       _ -> new HandlerSync.Report(List.of(), List.of());
   private volatile boolean hasEndpoints;
+  private volatile BooleanSupplier hasPodProblems = () -> false;
   private volatile FakeKeys keyrings = new FakeKeys();
   private final AtomicInteger connections = new AtomicInteger();
 
@@ -373,7 +375,7 @@ public final class FakeAgent implements AutoCloseable {
                           "handler_failures",
                           handlerFailures,
                           "handlers",
-                          hasEndpoints ? Map.of("pods", "1") : Map.of()))));
+                          handlerStats()))));
       case RpcRequest.SyncHandlers sync -> {
         hasEndpoints = !sync.endpoints().isEmpty();
         client.write(RpcEncoder.response(seq, "", handlers.apply(sync)));
@@ -409,6 +411,13 @@ public final class FakeAgent implements AutoCloseable {
                   seq, "", new RpcResponse.Sent(requests(RpcRequest.Event.class).size())));
       default -> client.write(RpcEncoder.response(seq, ""));
     }
+  }
+
+  private Map<String, String> handlerStats() {
+    if (hasPodProblems.getAsBoolean()) {
+      return Map.of("pods", "1", "pod_problems", "true");
+    }
+    return hasEndpoints ? Map.of("pods", "1") : Map.of();
   }
 
   private List<RpcMember> matching(RpcRequest.MembersFiltered filter) {
@@ -463,6 +472,16 @@ public final class FakeAgent implements AutoCloseable {
   /** Sets the code that delivers to pods. */
   public void deliversWith(Function<RpcRequest.SyncHandlers, HandlerSync.Report> delivery) {
     handlers = delivery;
+  }
+
+  public void reportsPodProblemsIf(BooleanSupplier condition) {
+    hasPodProblems = condition;
+  }
+
+  /** Loses its connections and its list of pods. */
+  public void restarts() {
+    hasEndpoints = false;
+    dropConnections();
   }
 
   public void reportsFailedScripts(Map<String, String> reasonByScript) {

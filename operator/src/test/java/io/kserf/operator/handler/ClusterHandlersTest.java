@@ -3,6 +3,7 @@ package io.kserf.operator.handler;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -10,6 +11,8 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
+import io.kserf.operator.agents.connection.HandlerStats;
+import io.kserf.operator.common.agents.AgentEndpoint;
 import io.kserf.operator.common.agents.AgentReport;
 import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.rpc.protocol.HandlerSync;
@@ -18,10 +21,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,9 @@ class ClusterHandlersTest {
   private static final String NODE = "node-1";
   private static final Instant EARLIER = NOON.minusSeconds(60);
 
-  private final List<RpcRequest.SyncHandlers> requests = new ArrayList<>();
+  private final List<RpcRequest.SyncHandlers> requests = new CopyOnWriteArrayList<>();
+  private volatile boolean isActive;
+
   private final ClusterHandlers handlers =
       new ClusterHandlers(new ManualAgent(), _ -> true, _ -> {}, Clock.fixed(NOON, ZoneOffset.UTC));
 
@@ -96,6 +101,27 @@ class ClusterHandlersTest {
     send("shop", "v1");
   }
 
+  @Test
+  void anAgentThatReportsAProblemWithAPodIsPolled() {
+    handler("shop", EARLIER);
+    synchronize();
+    isActive = true;
+
+    handlers.onAgentAnswered(NODE, new HandlerStats(true, true, Map.of()));
+
+    await().until(() -> requests.size() == 2);
+  }
+
+  @Test
+  void aPollThatWasDueWhileTheOperatorDidNotLeadFollowsTheAnswerOfAnyAgent() {
+    handler("shop", EARLIER);
+    isActive = true;
+
+    handlers.onAgentAnswered("observer", new HandlerStats(false, false, Map.of()));
+
+    await().until(() -> requests.size() == 1);
+  }
+
   private void handler(String namespace, Instant createdAt) {
     handler(namespace, createdAt, 1);
   }
@@ -147,11 +173,12 @@ class ClusterHandlersTest {
     return requests.getLast().deliveries().stream().map(it -> it.message().uid()).toList();
   }
 
-  /** Gets a request only when the test calls {@link #synchronize}. */
+  /** Gets a request only when the test calls {@link #synchronize}, unless it is active. */
   private final class ManualAgent implements ClusterHandlers.Agents {
     @Override
     public Optional<AgentReport> report(String node) {
-      return Optional.empty();
+      var agent = new AgentEndpoint(node, "", "", false);
+      return Optional.of(AgentReport.unknown(agent, NOON).answering(null, NOON));
     }
 
     @Override
@@ -161,13 +188,18 @@ class ClusterHandlersTest {
 
     @Override
     public boolean isActive() {
-      return false;
+      return isActive;
     }
 
     @Override
     public HandlerSync.Report sync(String node, Supplier<RpcRequest.SyncHandlers> request) {
-      requests.add(request.get());
-      return new HandlerSync.Report(List.of(), List.of());
+      var received = request.get();
+      requests.add(received);
+      var states =
+          received.endpoints().stream()
+              .map(it -> new HandlerSync.EndpointState(it.id(), 1, true, "", ""))
+              .toList();
+      return new HandlerSync.Report(states, List.of());
     }
   }
 }

@@ -496,6 +496,7 @@ class SerfHandlerIT {
     podHandlers = new PodHandlers(node, own, log, Telemetry.none());
     started.add(podHandlers);
     agent.deliversWith(podHandlers::sync);
+    agent.reportsPodProblemsIf(podHandlers::hasProblems);
     if (previous != null) {
       previous.close();
     }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -38,6 +39,12 @@ import org.slf4j.LoggerFactory;
 public final class AgentConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
 
+  /** An agent that answers is polled again after a call of {@link #check}, or after this time. */
+  private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
+  /** The number of polls without backoff while an agent may be starting. */
+  private static final int QUICK_RETRIES = 10;
+
   private final AgentEndpoint agent;
   private final RpcOptions options;
   private final AgentTimeouts timeouts;
@@ -48,6 +55,7 @@ public final class AgentConnection implements AutoCloseable {
   private final MemberListFetcher memberListFetcher;
 
   private final AtomicBoolean isBeingVerified = new AtomicBoolean();
+  private final AtomicInteger quickRetries = new AtomicInteger();
 
   /** Null between two polls. */
   private volatile @Nullable Thread thread;
@@ -121,6 +129,13 @@ public final class AgentConnection implements AutoCloseable {
   /** Checks immediately whether the agent still answers. */
   public void check() {
     wakeSignal.signal();
+  }
+
+  /** Polls the agent now. A container that has just started may need a moment to open its port. */
+  public void expectStart() {
+    quickRetries.set(QUICK_RETRIES);
+    reconnectNow();
+    check();
   }
 
   public boolean isObserver() {
@@ -346,7 +361,12 @@ public final class AgentConnection implements AutoCloseable {
     var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
     boolean answers = queue.run(() -> askOnce(options));
     wasPolled = true;
-    return answers ? connectionPolicy.pollInterval() : timeouts.backoffMax();
+    if (answers) {
+      quickRetries.set(0);
+      return LONGEST_PAUSE;
+    }
+    boolean mayBeStarting = quickRetries.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+    return mayBeStarting ? timeouts.backoffMin() : timeouts.backoffMax();
   }
 
   /** Returns whether the agent has answered. */

@@ -7,15 +7,12 @@ import java.util.function.Supplier;
 /**
  * Decides how the operator checks agents that are not observers. It stays connected to up to
  * {@value #MAX_CONNECTIONS} agents. In a larger cluster it polls them over short-lived connections,
- * a few at a time and {@value #POLLS_PER_SECOND} per second on average, so that neither memory nor
- * the handshake rate grows with the cluster. First polls and retries start at up to 100 per second.
- * Thread-safe.
+ * a few at a time and when the {@link PollSchedule} selects them. Each queue starts up to 100
+ * connections per second. Thread-safe.
  */
 public final class ConnectionPolicy {
   /** The maximum number of agents that the operator stays connected to. */
   public static final int MAX_CONNECTIONS = 100;
-
-  static final int POLLS_PER_SECOND = 10;
 
   /** The queue for agents that answered their last request. */
   final ConnectionQueue answering = new ConnectionQueue(16);
@@ -41,11 +38,6 @@ public final class ConnectionPolicy {
   /** Whether agents are polled over short connections. */
   public boolean isPolling() {
     return agentCount > MAX_CONNECTIONS;
-  }
-
-  /** The pause between two polls of one agent. */
-  Duration pollInterval() {
-    return Duration.ofSeconds(1).multipliedBy(agentCount).dividedBy(POLLS_PER_SECOND);
   }
 
   /**

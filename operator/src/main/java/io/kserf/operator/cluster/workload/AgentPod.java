@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls whether the RPC port uses TLS, which pods from before an update may not
  * @param deleting whether the pod is being deleted
  * @param templateId the ID of the {@link PodTemplateRevision} that the pod was created from
+ * @param restarts how often the pod's containers have restarted
  * @param failure the agent's last message before it stopped, or the reason why the pod cannot
  *     start; empty if the agent is running
  */
@@ -44,6 +45,7 @@ public record AgentPod(
     boolean deleting,
     String templateId,
     boolean ready,
+    int restarts,
     Optional<String> failure) {
   /** The fields of a pod that {@link #of(Pod)} reads. */
   static final Fields FIELDS =
@@ -100,6 +102,11 @@ public record AgentPod(
         ip -> new AgentEndpoint(node, new HostPort(ip, ports.rpc()).toString(), uid, tls));
   }
 
+  /** Whether the agent has restarted or become ready since an earlier state of this pod. */
+  public boolean hasStartedSince(AgentPod earlier) {
+    return restarts != earlier.restarts || (ready && !earlier.ready);
+  }
+
   /** Whether the agent stopped because one of its ports was in use. */
   public boolean cannotBind() {
     return failure.filter(message -> message.contains("address already in use")).isPresent();
@@ -127,6 +134,9 @@ public record AgentPod(
         PodTemplateRevision.idOf(pod.getMetadata()),
         status.getConditions().stream()
             .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus())),
+        status.getContainerStatuses().stream()
+            .mapToInt(container -> Objects.requireNonNullElse(container.getRestartCount(), 0))
+            .sum(),
         status.getContainerStatuses().stream()
             .flatMap(container -> failure(container).stream())
             .findFirst()

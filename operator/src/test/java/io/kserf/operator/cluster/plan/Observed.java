@@ -74,6 +74,7 @@ public final class Observed {
             false,
             "new",
             true,
+            0,
             Optional.empty()));
     return this;
   }
@@ -150,6 +151,7 @@ public final class Observed {
                     deleting,
                     mark.apply(pod),
                     ready,
+                    0,
                     complaint)
                 : pod);
     return this;

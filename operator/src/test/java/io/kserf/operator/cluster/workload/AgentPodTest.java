@@ -36,6 +36,23 @@ class AgentPodTest {
   }
 
   @Test
+  void aRestartIsNoticedEvenIfThePodStaysReady() {
+    var before = AgentPod.of(pod("uid", p -> p)).orElseThrow();
+    var after =
+        pod(
+            "uid",
+            p ->
+                p.editStatus()
+                    .addNewContainerStatus()
+                    .withRestartCount(1)
+                    .endContainerStatus()
+                    .endStatus());
+
+    assertThat(AgentPod.of(after).orElseThrow().hasStartedSince(before)).isTrue();
+    assertThat(before.hasStartedSince(before)).isFalse();
+  }
+
+  @Test
   void aPodWithoutANodeIsIgnored() {
     assertThat(AgentPod.of(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))).isEmpty();
   }
