@@ -233,7 +233,6 @@ public class MembershipBenchmark {
       double cpu = cpuAtEnd - cpuAtStart;
       results.put("CPU time for a member's change and the pause after it, ms", cpu / CHANGES);
       results.put("  of it more than at rest, ms", (cpu - atRest * elapsed) / CHANGES);
-      // The mean depends on whether a round of polling the agents falls into the measured period.
       results.put("median CPU time for a change and its pause, ms", at(cpuTimes, 0.5));
       results.put("CPU time at rest, ms per second", atRest);
       results.put("resident memory, p50, MB", at(resident, 0.5));

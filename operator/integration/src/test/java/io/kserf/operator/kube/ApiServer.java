@@ -76,11 +76,16 @@ public final class ApiServer implements AutoCloseable {
 
   /** Ready to use. Skips or fails the calling test where the binaries are missing. */
   public static ApiServer start() {
+    return start(Repository.root());
+  }
+
+  /** Like {@link #start()}, with the manifests of this checkout of Kserf. */
+  public static ApiServer start(Path checkout) {
     try {
       var server = new ApiServer(Files.createTempDirectory("kserf-api-server-"));
       try {
         server.writeOperatorKubeconfig();
-        server.applyManifests();
+        server.applyManifests(checkout);
         return server;
       } catch (IOException | RuntimeException | Error e) {
         server.close();
@@ -298,17 +303,17 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Without validation, for which the server would first build its OpenAPI documents. */
-  private void applyUnvalidated(String folder) {
-    kubectl("apply", "--validate=false", "-k", Repository.path(folder).toString());
+  private void applyUnvalidated(Path directory) {
+    kubectl("apply", "--validate=false", "-k", directory.toString());
   }
 
-  private void applyManifests() {
-    applyUnvalidated("deploy/base");
+  private void applyManifests(Path checkout) {
+    applyUnvalidated(checkout.resolve("deploy/base"));
     // The API server makes this namespace itself, a moment after it is ready.
     await("namespace kube-node-lease")
         .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
-    applyUnvalidated("deploy/healing");
-    applyUnvalidated("deploy/configmap-refresh");
+    applyUnvalidated(checkout.resolve("deploy/healing"));
+    applyUnvalidated(checkout.resolve("deploy/configmap-refresh"));
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",

@@ -46,9 +46,18 @@ public final class ManyNodes implements AutoCloseable {
   private final KubernetesClient client;
   private final String namespace;
   private final List<String> names;
+  private final int firstAddress;
   private List<FakeAgent> agents = List.of();
 
   public ManyNodes(KubernetesClient client, String namespace, int size) {
+    this(client, namespace, size, 0);
+  }
+
+  /**
+   * @param firstAddress the index of the first node's {@link #address}
+   */
+  public ManyNodes(KubernetesClient client, String namespace, int size, int firstAddress) {
+    this.firstAddress = firstAddress;
     this.client = client;
     this.namespace = namespace;
     this.names = IntStream.range(0, size).mapToObj("node-%04d"::formatted).toList();
@@ -71,12 +80,12 @@ public final class ManyNodes implements AutoCloseable {
     agents =
         IntStream.range(0, names.size())
             .mapToObj(
-                i -> FakeAgent.start(names.get(i), token, address(i), RPC_PORT, Optional.of(tls)))
+                i -> FakeAgent.start(names.get(i), token, addressOf(i), RPC_PORT, Optional.of(tls)))
             .toList();
     each(
         i -> {
           var pod = client.resource(pod(names.get(i), template)).inNamespace(namespace).create();
-          client.resource(running(pod, address(i))).updateStatus();
+          client.resource(running(pod, addressOf(i))).updateStatus();
         });
   }
 
@@ -86,7 +95,32 @@ public final class ManyNodes implements AutoCloseable {
     agents.forEach(agent -> agent.seesChange(members, members.getFirst()));
   }
 
+  /** Restarts an agent, and reports the first restart of its container as a kubelet would. */
+  public void restartAgent(int i) {
+    agents.get(i).restarts();
+    client
+        .pods()
+        .inNamespace(namespace)
+        .withName("agent-on-" + names.get(i))
+        .editStatus(
+            pod ->
+                new PodBuilder(pod)
+                    .editStatus()
+                    .addNewContainerStatus()
+                    .withName(pod.getSpec().getContainers().getFirst().getName())
+                    .withReady(true)
+                    .withRestartCount(1)
+                    .endContainerStatus()
+                    .endStatus()
+                    .build());
+  }
+
   /** The address of the node with this index. */
+  public String addressOf(int i) {
+    return address(firstAddress + i);
+  }
+
+  /** The loopback address with this index. */
   public static String address(int i) {
     return "127.%d.%d.%d".formatted(LOOPBACK_NETWORK, i / 250, 1 + i % 250);
   }
@@ -107,7 +141,7 @@ public final class ManyNodes implements AutoCloseable {
                 "zone-" + i % 3))
         .endMetadata()
         .withNewStatus()
-        .addNewAddress(address(i), "InternalIP")
+        .addNewAddress(addressOf(i), "InternalIP")
         .addNewAddress(name, "Hostname")
         .withImages(IMAGES)
         .endStatus()
