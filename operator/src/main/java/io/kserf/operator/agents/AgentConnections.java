@@ -151,7 +151,12 @@ public final class AgentConnections implements AutoCloseable {
             .filter(it -> newToken || !wanted.contains(it.agent()))
             .toList();
     obsolete.forEach(this::disconnect);
+    boolean wasPolling = connectionPolicy.isPolling();
     connectionPolicy.setAgentCount(agents.size());
+    if (wasPolling && !connectionPolicy.isPolling()) {
+      // Nothing else would end the pause between two polls, after which an agent stays connected.
+      connections.values().forEach(AgentConnection::check);
+    }
     var added =
         agents.stream()
             .filter(agent -> !connections.containsKey(agent.name()))

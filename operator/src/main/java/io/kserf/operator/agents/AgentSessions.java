@@ -114,14 +114,13 @@ public final class AgentSessions {
     for (int i = 0; i < CONCURRENT_ATTEMPTS; i++) {
       after((isRepeat ? HEAD_START_OF_REPEAT : HEAD_START).multipliedBy(i)).execute(attempts);
     }
-    if (isRepeat) {
-      lostAgent = previous; // The answer of that agent undoes this.
-    }
     var deadline = timeouts.connect().toMillis();
     try {
       var session = first.orTimeout(deadline, TimeUnit.MILLISECONDS).join();
       lastAgent = session.agent();
-      if (session.agent().equals(lostAgent)) {
+      if (isRepeat && !session.agent().equals(previous)) {
+        lostAgent = previous;
+      } else if (session.agent().equals(lostAgent)) {
         lostAgent = "";
       }
       return session;

@@ -90,8 +90,8 @@ public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
   public record Answer(String node, String pod, byte[] body, boolean isCut) {}
 
   /**
-   * @param changed is called when all agents were tried, and when those that answer have reported all results; must not
-   *     block
+   * @param changed is called when all agents were tried, and when those that answer have reported
+   *     all results; must not block
    */
   Delivery(
       ClusterHandlers cluster,
@@ -145,9 +145,14 @@ public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
       }
     }
     boolean wasLastNode = nodesNotTried.remove(node) && hasReachedAgents();
-    if (wasLastNode || (results.size() > before && targets().noneMatch(this::isAwaited))) { changed.run(); } }
+    if (wasLastNode || (results.size() > before && targets().noneMatch(this::isAwaited))) {
+      changed.run();
+    }
+  }
 
-private boolean isAwaited(Target target) { return !results.containsKey(target) && cluster.agentAnswers(target.node()); }
+  private boolean isAwaited(Target target) {
+    return !results.containsKey(target) && cluster.agentAnswers(target.node());
+  }
 
   /** Keeps only as many answers as a status can hold. */
   private HandlerSync.Result bounded(HandlerSync.Result result) {

@@ -90,9 +90,9 @@ final class MessageSender<
   private final Clock clock;
 
   /** By UID, why a message had to wait at its last check. */
-private final Map<String, Problem> lastBlockers = new ConcurrentHashMap<>();
+  private final Map<String, Problem> lastBlockers = new ConcurrentHashMap<>();
 
-/** The UIDs of the messages whose last recorded attempt this operator has yet to make. */
+  /** The UIDs of the messages whose last recorded attempt this operator has yet to make. */
   private final Set<String> claimed = ConcurrentHashMap.newKeySet();
 
   /** By UID. A message stays until its final status is written, so that it is not sent twice. */
@@ -114,9 +114,12 @@ private final Map<String, Problem> lastBlockers = new ConcurrentHashMap<>();
     private static final long serialVersionUID = 1L;
 
     Unsendable(String reason, String message) {
-      this(Problem.permanent(reason, message)); }
+      this(Problem.permanent(reason, message));
+    }
 
-Unsendable(Problem problem) { super(problem); }
+    Unsendable(Problem problem) {
+      super(problem);
+    }
   }
 
   MessageSender(
@@ -148,7 +151,8 @@ Unsendable(Problem problem) { super(problem); }
   }
 
   /** Stops following a message: its outcome is in the status, or is no longer needed. */
-  void end(P resource) { lastBlockers.remove(resource.getMetadata().getUid());
+  void end(P resource) {
+    lastBlockers.remove(resource.getMetadata().getUid());
     claimed.remove(resource.getMetadata().getUid());
     Optional.ofNullable(sent.remove(resource.getMetadata().getUid())).ifPresent(SentMessage::close);
   }
@@ -190,7 +194,12 @@ Unsendable(Problem problem) { super(problem); }
 
   private void requireBeforeDeadline(P resource) {
     if (!clock.instant().isBefore(deadlineOf(resource))) {
-      var why = transitions(resource).lastProblem().orElse("no operator was running");
+      boolean wasQueued = lastBlockers.containsKey(resource.getMetadata().getUid());
+      var why =
+          transitions(resource)
+              .lastProblem()
+              .orElse(
+                  wasQueued ? "it was queued behind earlier events" : "no operator was running");
       throw new Unsendable(
           "DeadlineExceeded",
           "the deadline of %s has passed: create another %s after the cause is fixed (%s)"
@@ -243,15 +252,27 @@ Unsendable(Problem problem) { super(problem); }
         .equals(resource.getSpec().clusterRef().from(resource).namespace());
   }
 
-/** A queued message gets a status only if the queue has not moved since its last check. Otherwise the statuses of a long queue would slow that queue down. */
-private void sendInTurn(P resource, Valid valid) {
- var blocker = reconciler.blockerOf(resource).orElse(null);
- if (blocker == null) { send(resource, chooseReceivers(resource, valid)); return; }
- var previous = lastBlockers.put(resource.getMetadata().getUid(), blocker);
- if (!blocker.reason().equals(EventOrder.QUEUED) || blocker.equals(previous)) { throw new ProblemException(blocker); }
- if (!isClaimed(resource) && sentBefore(resource).isEmpty()) {
-  var sessions = valid.agents().sessions();
-  claim(resource, isGossiped(resource) ? sessions.preferredAgent(MessageAnnotations.agent(resource)) : ""); } }
+  /**
+   * A queued message gets a status only if the queue has not moved since its last check. Otherwise
+   * the statuses of a long queue would slow that queue down.
+   */
+  private void sendInTurn(P resource, Valid valid) {
+    var blocker = reconciler.blockerOf(resource).orElse(null);
+    if (blocker == null) {
+      send(resource, chooseReceivers(resource, valid));
+      return;
+    }
+    var previous = lastBlockers.put(resource.getMetadata().getUid(), blocker);
+    if (!blocker.reason().equals(EventOrder.QUEUED) || blocker.equals(previous)) {
+      throw new ProblemException(blocker);
+    }
+    if (!isClaimed(resource) && sentBefore(resource).isEmpty()) {
+      var sessions = valid.agents().sessions();
+      claim(
+          resource,
+          isGossiped(resource) ? sessions.preferredAgent(MessageAnnotations.agent(resource)) : "");
+    }
+  }
 
   private P claim(P resource, String agent) {
     if (isClaimed(resource) && MessageAnnotations.agent(resource).equals(agent)) {
@@ -320,7 +341,11 @@ private void sendInTurn(P resource, Valid valid) {
     var spec = resource.getSpec();
     var namespace = resource.getMetadata().getNamespace();
     var payload = Payload.read(spec, namespace, client);
-    var tooLarge = Payload.sizeProblem(spec, namespace, payload); if (tooLarge.isPresent()) { throw new Unsendable(tooLarge.get()); }return payload;
+    var tooLarge = Payload.sizeProblem(spec, namespace, payload);
+    if (tooLarge.isPresent()) {
+      throw new Unsendable(tooLarge.get());
+    }
+    return payload;
   }
 
   private static Predicate<String> nodesOf(MemberMatcher matcher, AgentReports reports) {

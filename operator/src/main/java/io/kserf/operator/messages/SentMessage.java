@@ -32,10 +32,21 @@ record SentMessage(
       Optional<AgentSession.Receipt> receipt,
       Optional<QueryProgress> members,
       Delivery.Progress handlers) {
-    /** Whether the message has finished, has taken long, or waits only for receivers that are unreachable. */
+    /**
+     * Whether the message has finished, has taken long, or waits only for receivers that are
+     * unreachable.
+     */
     boolean isWorthWriting(Instant now) {
-      boolean areHandlersSettled = handlers.isOver() || handlers.results().map(results -> results.accepted() + results.failures().size() >= results.expected()).orElse(true);
-return (areHandlersSettled && !areMembersIn(QueryProgress.State.RUNNING)) || !now.isBefore(sendTime.plus(USUAL_TIME));
+      boolean areHandlersSettled =
+          handlers.isOver()
+              || handlers
+                  .results()
+                  .map(
+                      results ->
+                          results.accepted() + results.failures().size() >= results.expected())
+                  .orElse(true);
+      return (areHandlersSettled && !areMembersIn(QueryProgress.State.RUNNING))
+          || !now.isBefore(sendTime.plus(USUAL_TIME));
     }
 
     boolean areMembersIn(QueryProgress.State state) {

@@ -258,6 +258,18 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   }
 
   @Test
+  void allAgentsAreConnectedOnceTheClusterIsSmallAgain() {
+    var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 1);
+    clusterOf(all.toArray(FakeAgent[]::new));
+    awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
+    var remaining = all.subList(0, 20);
+
+    clusterOf(remaining.toArray(FakeAgent[]::new));
+
+    awaitThat(() -> remaining.stream().allMatch(agent -> agent.connected() == 1));
+  }
+
+  @Test
   void anAgentThatWasOnlyPolledIsPolledAgainWhenACommandFails() {
     var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 20);
     clusterOf(all.toArray(FakeAgent[]::new));

@@ -243,7 +243,8 @@ final class EventsBenchmark {
     for (var line : log.lines().toList()) {
       var words = line.split(" ", 3);
       if (words[2].startsWith(prefix)) {
-        var earlier = arrivals.putIfAbsent(words[2], Instant.parse(words[0])); checks.assertThat(earlier).as("an earlier arrival of " + words[2]).isNull();
+        var earlier = arrivals.putIfAbsent(words[2], Instant.parse(words[0]));
+        checks.assertThat(earlier).as("an earlier arrival of " + words[2]).isNull();
       }
     }
     return arrivals;

@@ -2,8 +2,10 @@ package io.kserf.operator.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.agents.FakeAgent;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.MeasuredOperator;
 import io.kserf.operator.fixtures.ReceivingApplication;
@@ -16,6 +18,8 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,8 +37,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Measures the operator's CPU time while nothing changes in a large cluster with a
- * SerfHealingPolicy, and how soon a restarted agent has its list of pods. No kubelets renew Leases.
- * Run it with {@code kserf-bench at-rest}.
+ * SerfHealingPolicy, and how soon a restarted agent has its list of pods. The renewals of the
+ * nodes' Leases are measured separately. Run it with {@code kserf-bench at-rest}.
  *
  * <p>{@code kserf.operator.binary} selects a native executable. With {@code rest.baseline}, the CPU
  * time of another checkout's native executable is measured at the same time, with its own API
@@ -80,6 +85,33 @@ class AtRestBenchmark {
       measureCpu(clusters);
     }
     measureRestarts(clusters.getFirst());
+    measureLeases(clusters.getFirst());
+  }
+
+  /**
+   * A kubelet renews its Lease every 10 s. Two cores cannot sustain that for thousands of nodes.
+   */
+  private static void measureLeases(Cluster cluster) {
+    var leases = cluster.fixture().client.leases().inNamespace(ResourceNames.NODE_LEASES);
+    long before = cluster.operator().cpuMillis();
+    cluster.nodes().names().stream()
+        .map(
+            node ->
+                new LeaseBuilder()
+                    .withNewMetadata()
+                    .withName(node)
+                    .endMetadata()
+                    .withNewSpec()
+                    .withHolderIdentity(node)
+                    .withLeaseDurationSeconds(40)
+                    .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                    .endSpec()
+                    .build())
+        .gather(Gatherers.mapConcurrent(8, lease -> leases.resource(lease).serverSideApply()))
+        .forEach(_ -> {});
+    print(
+        "one write of every node's Lease: %d ms of CPU time",
+        cluster.operator().cpuMillis() - before);
   }
 
   private Cluster start(Path checkout, List<String> command, int firstAddress) throws IOException {

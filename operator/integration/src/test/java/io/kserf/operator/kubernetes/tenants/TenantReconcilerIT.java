@@ -1,10 +1,9 @@
 package io.kserf.operator.kubernetes.tenants;
 
-import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
-import io.kserf.operator.common.resources.TenantLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.javaoperatorsdk.operator.api.config.informer.FieldSelector;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
@@ -15,6 +14,7 @@ import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
@@ -23,7 +23,6 @@ import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,13 +105,20 @@ class TenantReconcilerIT {
   @Test
   void anObjectThatIsTooLargeIsReported() {
     create(shop, "a", "{}");
-shop.api.kubectl("annotate", "serfhandler/a", "-n", shop.namespace, "selected=" + "x".repeat(TenantLimits.FIELD_SIZE));
-start();
+    shop.api.kubectl(
+        "annotate",
+        "serfhandler/a",
+        "-n",
+        shop.namespace,
+        "selected=" + "x".repeat(TenantLimits.FIELD_SIZE));
+    start();
 
-assertThat(ClusterFixture.message(awaitReason(shop, "a", "LimitExceeded"))).contains("metadata.annotations");
-assertThat(held()).isEmpty(); }
+    assertThat(ClusterFixture.message(awaitReason(shop, "a", "LimitExceeded")))
+        .contains("metadata.annotations");
+    assertThat(held()).isEmpty();
+  }
 
-@Test
+  @Test
   void anObjectThatIsCreatedWhileItsNamesakeIsBeingForgottenIsReconciled() {
     start();
     create(shop, "a", "{}");
@@ -169,7 +175,10 @@ assertThat(held()).isEmpty(); }
     final ReentrantLock forgetting = new ReentrantLock();
 
     Admitting(Environment environment) {
-      super(new Kind<>(SerfHandler.class, SerfHandler::new, 2, List.of("selected"), new FieldSelector()), environment);
+      super(
+          new Kind<>(
+              SerfHandler.class, SerfHandler::new, 2, List.of("selected"), new FieldSelector()),
+          environment);
     }
 
     @Override
