@@ -303,7 +303,7 @@ class AdmissionIT {
     assertThat(api.kubectl("explain", "serfcluster.spec.encryption.mode"))
         .contains("the operator generates the keys");
     assertThat(api.kubectl("explain", "serfevent.status.attempts"))
-        .contains("sent the event to an agent");
+        .contains("has started to send the event");
     assertThat(api.kubectl("explain", "serfcluster", "--recursive")).doesNotContain("<empty>");
   }
 
