@@ -82,6 +82,7 @@ public final class SerfServiceReconciler extends TenantReconciler<SerfService, S
             source ->
                 source
                     .withWatchAllNamespaces()
+                    .withGenericFilter(policy -> policy.getSpec() != null)
                     .withOnUpdateFilter((policy, old) -> !drainedBy(policy).equals(drainedBy(old)))
                     .withSecondaryToPrimaryMapper(
                         policy -> servicesOf(policy.getSpec().clusterRef())));
@@ -175,7 +176,8 @@ public final class SerfServiceReconciler extends TenantReconciler<SerfService, S
     var drained =
         policies
             .list()
-            .filter(policy -> policy.getSpec().clusterRef().equals(cluster))
+            .filter(
+                policy -> policy.getSpec() != null && policy.getSpec().clusterRef().equals(cluster))
             .flatMap(policy -> drainedBy(policy).stream())
             .collect(Collectors.toSet());
     try {

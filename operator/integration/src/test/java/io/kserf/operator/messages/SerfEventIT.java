@@ -338,7 +338,7 @@ class SerfEventIT {
             ClusterFixture.message(
                 fixture.awaitEvent("big", now -> now.phase() == MessagePhase.FAILED)))
         .startsWith("name and payload have 606 bytes")
-        .contains("512 bytes", "16384 bytes");
+        .contains("512 bytes", "16384 bytes", "send a version or a URL");
   }
 
   @Test
