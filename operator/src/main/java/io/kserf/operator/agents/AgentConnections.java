@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 public final class AgentConnections implements AutoCloseable {
 
   private static final Executor VIRTUAL_THREADS =
-      task -> Thread.ofVirtual().name("agent-session").start(task);
+      task -> Thread.ofVirtual().name("agent-answers").start(task);
 
   /** If the cluster has more partitions than this, its keys are neither queried nor changed. */
   private static final int MAX_PARTITIONS = 8;

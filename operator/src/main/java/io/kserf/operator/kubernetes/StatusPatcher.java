@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
@@ -94,8 +95,11 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
             context.eventSourceRetriever().getControllerEventSource());
   }
 
-  private static boolean hasSameStatus(CustomResource<?, ?> one, CustomResource<?, ?> other) {
-    return one.getMetadata().getUid().equals(other.getMetadata().getUid())
+  /**
+   * Whether the first object is a version of the second with its status, and is not being deleted.
+   */
+  public static boolean hasSameStatus(CustomResource<?, ?> one, CustomResource<?, ?> other) {
+    return ResourceNames.isSame(one, other)
         && one.getMetadata().getDeletionTimestamp() == null
         && Objects.equals(one.getStatus(), other.getStatus());
   }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.operator.common.resources.ResourceNames;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * What the operator records about a message before it sends it. A backup tool drops the status and
@@ -28,6 +29,8 @@ final class MessageAnnotations {
   private static final String AGENT = "kserf.io/agent";
 
   static final List<String> ALL = List.of(ORIGINAL, CREATED_VERSION, ATTEMPTS, AGENT);
+
+  private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
   private MessageAnnotations() {}
 
@@ -66,7 +69,7 @@ final class MessageAnnotations {
 
   static int attempts(HasMetadata message) {
     var text = get(message, ATTEMPTS);
-    return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+    return COUNT.matcher(text).matches() ? Integer.parseInt(text) : 0;
   }
 
   /** Empty if no agent was chosen. */

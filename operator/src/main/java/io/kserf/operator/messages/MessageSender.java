@@ -246,10 +246,7 @@ final class MessageSender<
   }
 
   private boolean isGossiped(P resource) {
-    return resource
-        .getMetadata()
-        .getNamespace()
-        .equals(resource.getSpec().clusterRef().from(resource).namespace());
+    return Payload.isGossiped(resource.getSpec(), resource.getMetadata().getNamespace());
   }
 
   /**

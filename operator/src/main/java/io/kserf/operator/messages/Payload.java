@@ -63,9 +63,7 @@ final class Payload {
     if (payload.length > MessageSpec.MAX_PAYLOAD_BYTES) {
       return tooLarge("the payload has", payload.length, limits);
     }
-    boolean isGossiped =
-        namespace.equals(Objects.requireNonNullElse(message.clusterRef().namespace(), namespace));
-    if (!isGossiped) {
+    if (!isGossiped(message, namespace)) {
       return Optional.empty();
     }
     int size = sizeOf(message.name()) + payload.length;
@@ -79,6 +77,12 @@ final class Payload {
           "name, payload and memberSelector have", size, cause + MessageSpec.QUERY_LIMITS);
     }
     return Optional.empty();
+  }
+
+  /** Only a message in the namespace of its SerfCluster is gossiped. */
+  static boolean isGossiped(MessageSpec message, String namespace) {
+    return namespace.equals(
+        Objects.requireNonNullElse(message.clusterRef().namespace(), namespace));
   }
 
   private static Optional<Problem> tooLarge(String subject, int size, String limits) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.healing.actions.traffic.NodeConditions;
 import io.kserf.healing.evidence.ReportedCondition;
+import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.time.Clock;
@@ -46,9 +47,7 @@ public final class NodeConditionWriter {
     try {
       // The watch may be late.
       var node = UrgentRequests.send(client.nodes().withName(watched.getMetadata().getName())::get);
-      if (node != null
-          && node.getMetadata().getUid().equals(watched.getMetadata().getUid())
-          && !value.isOn(node)) {
+      if (node != null && ResourceNames.isSame(node, watched) && !value.isOn(node)) {
         var status = client.nodes().resource(node).subresource("status");
         UrgentRequests.send(
             () -> status.patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(value, node)));

@@ -110,7 +110,7 @@ public final class NodeMarkExecutor implements StepExecutor {
     var marks = NodeMarks.of(watched);
     if (!marks.correctedFor(healing, null, now).equals(marks)
         && client.nodes().withName(watched.getMetadata().getName()).get() instanceof Node node
-        && node.getMetadata().getUid().equals(watched.getMetadata().getUid())) {
+        && ResourceNames.isSame(node, watched)) {
       var corrected = NodeMarks.of(node).correctedFor(healing, lastChangeOfTaints(node, now), now);
       UrgentRequests.send(() -> write(corrected, node));
       if (!corrected.taints().equals(node.getSpec().getTaints())) {

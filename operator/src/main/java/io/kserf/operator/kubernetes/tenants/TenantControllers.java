@@ -57,7 +57,6 @@ public final class TenantControllers {
       List<TenantReconciler<?, ?>> reconcilers,
       TenantReconciler.Environment environment,
       Metrics metrics) {
-
     sdk =
         ConfigurationService.newOverriddenConfigurationService(
             settings ->

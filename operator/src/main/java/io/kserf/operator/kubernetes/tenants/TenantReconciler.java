@@ -27,6 +27,7 @@ import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.kubernetes.OperatorSettings;
+import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.kubernetes.TriggeringEventSource;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
@@ -36,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -313,9 +313,7 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
   }
 
   private boolean isUnchanged(P current, P known) {
-    return isSame(current, known)
-        && !current.isMarkedForDeletion()
-        && Objects.equals(current.getStatus(), known.getStatus())
+    return StatusPatcher.hasSameStatus(current, known)
         && current.getMetadata().getAnnotations().equals(known.getMetadata().getAnnotations());
   }
 

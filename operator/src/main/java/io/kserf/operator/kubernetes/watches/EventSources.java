@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.common.resources.ResourceNames;
 
 /** The watch of Nodes for SerfClusters, and rules that the SDK's informers share. */
 public final class EventSources {
@@ -39,7 +40,7 @@ public final class EventSources {
     return context
         .getPrimaryCache()
         .get(ResourceID.fromResource(object))
-        .filter(there -> there.getMetadata().getUid().equals(object.getMetadata().getUid()))
+        .filter(there -> ResourceNames.isSame(there, object))
         .isEmpty();
   }
 

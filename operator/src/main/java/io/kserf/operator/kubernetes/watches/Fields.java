@@ -122,34 +122,28 @@ public final class Fields {
    */
   public <R extends HasMetadata> KubernetesClient trimmingClient(
       Class<R> type, KubernetesClient client) {
-    var deserializer =
-        new JsonDeserializer<R>() {
-          @Override
-          public R deserialize(JsonParser parser, DeserializationContext context)
-              throws IOException {
-            return read(parser, type, client);
-          }
-        };
-    var eventDeserializer =
-        new JsonDeserializer<WatchEvent>() {
-          @Override
-          public WatchEvent deserialize(JsonParser parser, DeserializationContext context)
-              throws IOException {
-            return readEvent(parser, type, client);
-          }
-        };
     var mapper =
         new ObjectMapper(JSON.copy())
             .registerModule(
                 new SimpleModule()
-                    .addDeserializer(type, deserializer)
-                    .addDeserializer(WatchEvent.class, eventDeserializer));
+                    .addDeserializer(type, deserializer(parser -> read(parser, type, client)))
+                    .addDeserializer(
+                        WatchEvent.class, deserializer(parser -> readEvent(parser, type, client))));
     var serialization = new KubernetesSerialization(mapper, false);
     return new KubernetesClientImpl(
         client.getHttpClient(),
         client.getConfiguration(),
         client.adapt(BaseClient.class)::getExecutor,
         serialization);
+  }
+
+  private static <T> JsonDeserializer<T> deserializer(StreamingClient.BodyReader<T> reader) {
+    return new JsonDeserializer<>() {
+      @Override
+      public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        return reader.read(parser);
+      }
+    };
   }
 
   /** Reads an event of a watch. The API server writes the type of an event before its object. */

@@ -59,7 +59,7 @@ public final class StreamingClient<R extends HasMetadata> {
   private final String namespace;
   private final Map<String, String> parameters;
 
-  private interface BodyReader<T> {
+  interface BodyReader<T> {
     T read(JsonParser parser) throws IOException;
   }
 

@@ -167,7 +167,6 @@ public final class WatchCache<R extends HasMetadata, S> implements AutoCloseable
   }
 
   private void set(String path, @Nullable S summary) {
-
     synchronized (this) {
       var previous = byPath.get(path);
       if (isClosed || Objects.equals(previous, summary)) {

@@ -240,7 +240,7 @@ public final class LeaderElection implements Leadership {
   private boolean isStillHeld(Lease lease) {
     return held != null
         && holderOf(lease).equals(self.identity())
-        && lease.getMetadata().getUid().equals(held.getMetadata().getUid())
+        && ResourceNames.isSame(lease, held)
         && transitionsOf(lease) == transitionsOf(held);
   }
 
