@@ -121,7 +121,10 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
             .trimmingClient(kind.type(), client);
   }
 
-  /** Works on an object, and returns the time until its next reconciliation. May block. */
+  /**
+   * Works on an object, and returns the time until its next reconciliation, which is negative if
+   * that is overdue. May block.
+   */
   protected abstract Duration advance(P object);
 
   /** Releases the state of an object that was deleted, is over a limit, or needs no more work. */
@@ -174,7 +177,9 @@ public abstract class TenantReconciler<P extends CustomResource<?, S>, S extends
       if (context.isPrimaryResourceDeleted()) {
         deactivateIfGone(id);
       } else if (leadership.leads()) {
-        reconcileLatest(id).ifPresent(control::rescheduleAfter);
+        // After a negative delay, the SDK would not reconcile the object again.
+        reconcileLatest(id)
+            .ifPresent(delay -> control.rescheduleAfter(Math.max(1, delay.toMillis())));
       } else {
         control.rescheduleAfter(Leadership.RECHECK_INTERVAL);
       }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +151,15 @@ class TenantReconcilerIT {
     assertThat(metadata.getManagedFields()).isEmpty();
   }
 
+  @Test
+  void anObjectWhoseNextReconciliationIsOverdueIsReconciledAgain() {
+    reconciler.delay = Duration.ofSeconds(-1);
+    create(shop, "a", "{}");
+    start();
+
+    await().atMost(SOON).until(() -> reconciler.passes.get() > 10);
+  }
+
   private void start() {
     controller.start();
     controller.lead();
@@ -173,6 +183,8 @@ class TenantReconcilerIT {
     private static final Problem ADMITTED = Problem.temporary("Admitted", "");
 
     final ReentrantLock forgetting = new ReentrantLock();
+    final AtomicInteger passes = new AtomicInteger();
+    volatile Duration delay = SOON;
 
     Admitting(Environment environment) {
       super(
@@ -184,7 +196,8 @@ class TenantReconcilerIT {
     @Override
     protected Duration advance(SerfHandler handler) {
       writeStatus(handler, statusOverLimit(handler, ADMITTED));
-      return SOON;
+      passes.incrementAndGet();
+      return delay;
     }
 
     @Override
