@@ -34,7 +34,7 @@ public enum Diagnosis {
   @JsonProperty("Partitioned")
   PARTITIONED,
 
-  /** The node is alive, but its pods are unreachable, it loses packets, or its kubelet hangs. */
+  /** The node is alive, but works only in part. */
   @JsonProperty("Degraded")
   DEGRADED,
 

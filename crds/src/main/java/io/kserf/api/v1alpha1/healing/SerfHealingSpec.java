@@ -57,8 +57,9 @@ public record SerfHealingSpec(
         @Default("NodeDown")
         Diagnosis diagnosis,
     @JsonPropertyDescription(
-            "Whether the node was degraded because its kubelet hung. Its recovery then needs no answer from its canary.")
-        boolean kubeletHung,
+            "Why the node was degraded, as in the reason of its condition SerfDegraded. The cause decides which evidence ends the healing.")
+        @Size(max = 64)
+        @Nullable String cause,
     @JsonPropertyDescription("The evidence for the diagnosis.") @Required @Size(max = 4096)
         String evidence,
     @JsonPropertyDescription(

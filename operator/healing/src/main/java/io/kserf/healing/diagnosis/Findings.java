@@ -26,7 +26,7 @@ public record Findings(
   public Set<String> lostNodes() {
     var lost = new HashSet<>(cluster.lostElsewhere());
     for (var node : examined) {
-      if (node.isUnhealthy()) {
+      if (node.hasUnreliablePods()) {
         lost.add(node.name());
       }
     }

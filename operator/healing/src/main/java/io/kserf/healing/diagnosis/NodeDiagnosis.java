@@ -40,7 +40,8 @@ import java.util.function.Predicate;
  *
  * <p>Apart from these hangs, a single sign of life outweighs all other evidence, because healing
  * late costs less than healing a healthy node. An operator that reaches no majority of the agents
- * diagnoses nothing. {@link Recovery} has the rules for a node that comes back.
+ * diagnoses nothing. {@link GrayDiagnosis} has the rules for a node that works in part, and {@link
+ * Recovery} those for a node that comes back.
  */
 public final class NodeDiagnosis {
   /**
@@ -48,7 +49,7 @@ public final class NodeDiagnosis {
    * against the node. The Lease is then overdue only after this many missed renewals, as in
    * Kubernetes.
    */
-  private static final int RENEWALS_WITHOUT_AGENT = 4;
+  static final int RENEWALS_WITHOUT_AGENT = 4;
 
   private static final String ADDRESSES_NOT_SILENT =
       "no probe has shown that the node is silent at all addresses of evidence.addressTags";
@@ -131,7 +132,8 @@ public final class NodeDiagnosis {
             && required.addressTags().isEmpty();
     // A hung machine answers all the time. One that has just started to answer is coming back.
     // After an outage of the API server, a kubelet that works may need several intervals to renew.
-    boolean isHung = isGivenUp && !node.wasSilentRecently() && hasMissed(RENEWALS_WITHOUT_AGENT);
+    boolean isHung =
+        isGivenUp && !node.wasSilentRecently() && node.hasMissed(RENEWALS_WITHOUT_AGENT);
     if (node.portAnswers() && !isHung) {
       var probe = node.port().orElseThrow().result();
       return Finding.of(
@@ -184,29 +186,6 @@ public final class NodeDiagnosis {
           evidence + "; it has %s to come back".formatted(required.rebootTimeout()));
     }
     return findingOf(Diagnosis.NODE_DOWN, evidence, true, true);
-  }
-
-  /** The pods of a dead node are silent too, so a gray failure counts only with a sign of life. */
-  private Optional<GrayFailure> grayFailure() {
-    if (!graySettings.enabled() || node.insufficientData().isPresent()) {
-      return Optional.empty();
-    }
-    boolean agentWorks = node.member() == MemberState.ALIVE && node.agentAnswers();
-    // After an outage, the kubelet needs longer to come back than the agent.
-    if (agentWorks
-        && !node.isReady()
-        && now.isAfter(node.memberSince().plus(Timings.RECONNECT_TIME))
-        && hasMissed(RENEWALS_WITHOUT_AGENT)) {
-      var message =
-          "the agent of %s answers, but its kubelet has stopped reporting to the API server";
-      return Optional.of(
-          GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(node.name())));
-    }
-    var silentFrom = node.podNetwork().hostSilentFrom();
-    boolean hostWorks =
-        silentFrom.isPresent()
-            && (now.isBefore(silentFrom.get()) || node.keepsRenewingSince(silentFrom.get(), now));
-    return agentWorks || hostWorks ? node.podNetwork().failure() : Optional.empty();
   }
 
   /** A degraded node is alive, so only its own healing acts on this finding. */
@@ -366,20 +345,13 @@ public final class NodeDiagnosis {
   }
 
   private boolean isLeaseOverdue() {
-    return hasMissed(hasOutlivedAgent() ? RENEWALS_WITHOUT_AGENT : 1);
-  }
-
-  /** A renewal is missing only if the Lease was read after the renewal was due. */
-  private boolean hasMissed(int renewals) {
-    return node.lease().isPresent()
-        && node.leaseReadAt().isPresent()
-        && node.leaseReadAt().get().isAfter(node.lease().get().dueAt(renewals));
+    return node.hasMissed(hasOutlivedAgent() ? RENEWALS_WITHOUT_AGENT : 1);
   }
 
   // For how long the diagnosis has held
 
   private NodeHealth health() {
-    var grayFailure = grayFailure();
+    var grayFailure = GrayDiagnosis.of(node, graySettings, now);
     var finding = finding(grayFailure);
     var diagnosis = finding.diagnosis();
     if (diagnosis == Diagnosis.NODE_DOWN) {

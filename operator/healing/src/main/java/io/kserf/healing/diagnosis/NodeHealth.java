@@ -135,8 +135,9 @@ public record NodeHealth(
     return grayFailure.filter(GrayFailure::degradesNode);
   }
 
-  public boolean isKubeletHung() {
-    return grayFailure.isPresent() && grayFailure.get().kind() == GrayFailure.Kind.KUBELET_HUNG;
+  /** Whether the node's pods may be unable to serve although they are ready. */
+  public boolean hasUnreliablePods() {
+    return mayBeDown() || grayFailure.filter(GrayFailure::breaksPods).isPresent();
   }
 
   /** See {@link GrayFailure#silentAddresses}. */

@@ -9,7 +9,6 @@ import io.kserf.healing.evidence.Evidence.MemberState;
 import io.kserf.healing.evidence.EvidenceCollector;
 import io.kserf.healing.evidence.GrayFailure;
 import io.kserf.healing.evidence.Timings;
-import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.DiffableMap;
 import io.kserf.operator.common.util.Enums;
@@ -26,9 +25,9 @@ import java.util.StringJoiner;
 /**
  * Keeps the health of one policy's nodes current, and logs each change. Not thread-safe.
  *
- * <p>A node is settled while its member is alive, its agent answers and it neither flaps nor has a
- * gray failure. Time alone cannot change its diagnosis, so it is examined again only when its Node
- * or a report changes.
+ * <p>A node is settled while it is Ready, its member is alive, its agent answers and it neither
+ * flaps nor has a gray failure. Time alone cannot change its diagnosis, so it is examined again
+ * only when its Node or a report changes.
  */
 public final class NodeMonitor {
   private final EvidenceCollector collector;
@@ -90,7 +89,7 @@ public final class NodeMonitor {
         && evidence.agentAnswers()
         && !health.isFlapping()
         && health.grayFailure().isEmpty()
-        && !ClusterNode.isUnheardOf(health.node());
+        && evidence.isReady();
   }
 
   private void logHealth(NodeHealth node) {

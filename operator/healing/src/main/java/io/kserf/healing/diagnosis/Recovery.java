@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingRecovery;
 import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Evidence.MemberState;
+import io.kserf.healing.evidence.GrayFailure;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.util.Durations;
@@ -75,9 +76,10 @@ public final class Recovery {
   }
 
   /**
-   * A gray failure ends by the kind of evidence that has shown it: a hung kubelet must report
-   * again, and after a fault of the network the canary must answer too. The canary may be gone or
-   * isolated permanently, so that wait ends after {@link Timings#CANARY_TIMEOUT}.
+   * A gray failure ends by the kind of evidence that has shown it: a condition must have changed, a
+   * hung kubelet must report again, and after a fault of the network the canary must answer too.
+   * The canary may be gone or isolated permanently, so that wait ends after {@link
+   * Timings#CANARY_TIMEOUT}.
    *
    * @param isDetected whether the policy detects gray failures
    */
@@ -101,7 +103,7 @@ public final class Recovery {
     var quietSince = isQuiet ? previous.grayPeriod().quietSince() : now;
     boolean needsCanary =
         isDetected
-            && !node.isHealedForHungKubelet()
+            && node.healedFor().filter(GrayFailure.Kind::isInNodeStatus).isEmpty()
             && !now.isAfter(quietSince.plus(Timings.CANARY_TIMEOUT));
     var provenAt = Optional.of(now);
     if (needsCanary) {

@@ -36,8 +36,8 @@ import java.util.Optional;
  *     are lost, and gossip may be late or mistaken about it
  * @param kubeletIgnoresRequests whether the kubelet has just accepted a connection without
  *     answering
- * @param isHealedForHungKubelet whether the node has a healing that started because its kubelet
- *     hung
+ * @param healedFor the cause of the node's healing, if it is being healed as a degraded node
+ * @param isStarting whether the node has recently joined or come back, and has not been Ready since
  */
 @RecordBuilder
 public record Evidence(
@@ -58,7 +58,8 @@ public record Evidence(
     boolean wasSilentRecently,
     boolean fellSilentWithOthers,
     boolean kubeletIgnoresRequests,
-    boolean isHealedForHungKubelet,
+    Optional<GrayFailure.Kind> healedFor,
+    boolean isStarting,
     PodNetwork podNetwork) {
 
   public String name() {
@@ -85,6 +86,13 @@ public record Evidence(
   /** Whether the kubelet has renewed its Lease after this time, and has missed no renewal since. */
   public boolean keepsRenewingSince(Instant time, Instant now) {
     return hasRenewedSince(time) && !lease.orElseThrow().isLate(now);
+  }
+
+  /** A renewal is missing only if the Lease was read after the renewal was due. */
+  public boolean hasMissed(int renewals) {
+    return lease.isPresent()
+        && leaseReadAt.isPresent()
+        && leaseReadAt.get().isAfter(lease.get().dueAt(renewals));
   }
 
   /** The state of a node's member. */

@@ -111,14 +111,14 @@ public final class EvidenceCollector {
    *
    * @param tracked the names of the nodes to examine even if nothing about them has changed
    * @param healedAsDown the UIDs of the Nodes that are being healed because they were down
-   * @param hungKubelets the UIDs of the Nodes that are being healed because their kubelets hung
+   * @param healedAsDegraded the cause of each healing of a degraded node, by the UID of the Node
    * @param mayGetStep whether a step may still run on the Node with this UID
    * @param investigates false in a standby, which only learns which canaries answer
    */
   public record Demand(
       Set<String> tracked,
       Set<String> healedAsDown,
-      Set<String> hungKubelets,
+      Map<String, GrayFailure.Kind> healedAsDegraded,
       Predicate<String> mayGetStep,
       boolean investigates) {}
 
@@ -132,7 +132,7 @@ public final class EvidenceCollector {
 
   private record Inputs(
       Instant now,
-      Object selector,
+      Object settings,
       DiffableMap<Node> nodes,
       AgentReports reports,
       boolean reachesMajority) {}
@@ -190,8 +190,8 @@ public final class EvidenceCollector {
       Demand demand) {
     var now = clock.instant();
     var reports = effects.reports();
-    var inputs =
-        new Inputs(now, policy.nodeSelector(), all, reports, AgentSample.reachesMajority(reports));
+    var settings = List.of(policy.nodeSelector(), policy.grayFailures());
+    var inputs = new Inputs(now, settings, all, reports, AgentSample.reachesMajority(reports));
     var network =
         policy.grayFailures().enabled()
             ? podNetwork.observe(known, demand.investigates())
@@ -271,7 +271,7 @@ public final class EvidenceCollector {
   private SortedSet<String> changedNodes(Inputs inputs) {
     var names = new TreeSet<>(inputs.nodes().differingKeys(last.nodes()));
     names.addAll(inputs.reports().changedSince(last.reports()));
-    if (!inputs.selector().equals(last.selector())
+    if (!inputs.settings().equals(last.settings())
         || inputs.reachesMajority() != last.reachesMajority()) {
       names.addAll(inputs.nodes().keySet());
     }
@@ -406,7 +406,8 @@ public final class EvidenceCollector {
         .wasSilentRecently(Instants.isWithin(history.lastPortSilence, Timings.RECONNECT_TIME, now))
         .fellSilentWithOthers(isAnyLost && !agentAnswers && mayGossipBeWrong)
         .kubeletIgnoresRequests(Timings.isRecent(history.lastKubeletHang, now))
-        .isHealedForHungKubelet(demand.hungKubelets().contains(history.uid))
+        .healedFor(Optional.ofNullable(demand.healedAsDegraded().get(history.uid)))
+        .isStarting(history.isStarting(now))
         .podNetwork(podNetwork.evidenceOf(node.node, cluster.podNetwork()))
         .build();
   }
@@ -448,6 +449,7 @@ public final class EvidenceCollector {
       history.confirm(last.now());
       history.lastAgentAnswer = last.now();
     }
+    history.observeReadiness(node, now);
     return history;
   }
 

@@ -1,6 +1,10 @@
 package io.kserf.healing.evidence;
 
+import io.kserf.operator.common.util.Enums;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault of a node that is alive, or of a path to it.
@@ -16,10 +20,24 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
     HOST_UNREACHABLE,
     PACKET_LOSS,
     KUBELET_HUNG,
+    /** The kubelet reports that its node is not Ready. */
+    NOT_READY,
+    /** The Node has a condition of {@code grayFailures.nodeConditions}. */
+    NODE_CONDITION,
     /** Some nodes cannot reach this node's pods, and others can. */
     BROKEN_PATH,
     /** This node cannot reach the pods of most other nodes, but they reach its pods. */
-    BAD_OBSERVER
+    BAD_OBSERVER;
+
+    /** Returns the kind that has this name in the API; empty if there is none. */
+    public static Optional<Kind> named(@Nullable String name) {
+      return Arrays.stream(values()).filter(kind -> Enums.nameOf(kind).equals(name)).findAny();
+    }
+
+    /** Whether the Node's status shows this fault and its end. Probes show all other faults. */
+    public boolean isInNodeStatus() {
+      return this == KUBELET_HUNG || this == NOT_READY || this == NODE_CONDITION;
+    }
   }
 
   public static GrayFailure of(Kind kind, String message) {
@@ -29,5 +47,10 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
   /** Whether the fault is the node's own, and allows steps. */
   public boolean degradesNode() {
     return kind != Kind.BROKEN_PATH && kind != Kind.BAD_OBSERVER;
+  }
+
+  /** Whether the node's pods may be unable to serve although they are ready. */
+  public boolean breaksPods() {
+    return degradesNode() && kind != Kind.NODE_CONDITION;
   }
 }

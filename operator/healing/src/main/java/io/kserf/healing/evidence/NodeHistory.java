@@ -1,6 +1,9 @@
 package io.kserf.healing.evidence;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.healing.evidence.Evidence.MemberState;
+import io.kserf.operator.common.resources.ClusterNode;
+import io.kserf.operator.common.util.Instants;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,10 @@ final class NodeHistory {
   @Nullable Instant lastKubeletHang;
 
   private @Nullable Instant gapEnd;
+  private @Nullable String bootId;
+
+  /** When the node was first seen, or came back; null if it has been Ready since. */
+  private @Nullable Instant startingSince;
 
   NodeHistory(String uid, Instant now, boolean isNewNode) {
     this.uid = uid;
@@ -44,6 +51,19 @@ final class NodeHistory {
     member = state;
     memberSince = now;
     return state.isLost();
+  }
+
+  void observeReadiness(Node node, Instant now) {
+    if (ClusterNode.isReady(node)) {
+      startingSince = null;
+    } else if (ClusterNode.isUnheardOf(node) || !ClusterNode.bootId(node).equals(bootId)) {
+      startingSince = now;
+    }
+    bootId = ClusterNode.bootId(node);
+  }
+
+  boolean isStarting(Instant now) {
+    return Instants.isWithin(startingSince, Timings.BOOT_TIME, now);
   }
 
   /** Records that all evidence was current at this time. */

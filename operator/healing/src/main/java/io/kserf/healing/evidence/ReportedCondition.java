@@ -5,7 +5,7 @@ import io.kserf.operator.common.util.Enums;
 import java.util.Objects;
 
 /**
- * A value of one of Kserf's two node conditions. The value on a Node tells a new operator what its
+ * A value of a node condition. Each of Kserf's own two conditions tells a new operator what its
  * predecessor has found.
  *
  * @param status empty if the Node has no condition of this type
@@ -77,8 +77,8 @@ public record ReportedCondition(String type, String status, String reason, Strin
   }
 
   static boolean showsNetworkFault(Node node) {
-    var condition = of(node, DEGRADED);
-    return !condition.isAbsent()
-        && !condition.reason.equals(Enums.nameOf(GrayFailure.Kind.KUBELET_HUNG));
+    return GrayFailure.Kind.named(of(node, DEGRADED).reason)
+        .filter(kind -> !kind.isInNodeStatus())
+        .isPresent();
   }
 }

@@ -104,7 +104,10 @@ public final class Timings {
    */
   public static final Duration BRIEF_QUORUM_LOSS = Duration.ofSeconds(10);
 
-  /** A machine that is not back this long after it was turned on no longer holds other fences. */
+  /**
+   * A machine has this long to boot and become Ready. After that it no longer holds other fences,
+   * and can count as degraded.
+   */
   public static final Duration BOOT_TIME = Duration.ofMinutes(15);
 
   // Steps

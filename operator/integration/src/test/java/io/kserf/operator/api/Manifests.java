@@ -140,6 +140,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {effect: NoExecute}}]}} | needs after
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {}}, {evict: {}}]}} | needs after
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{replacePods: {}}]}} | needs a step cordon before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, nodeConditions: [{type: SerfDegraded}]}} | the conditions that Kserf sets itself
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {}}}]} | either a job or a webhook
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_a, secretRef: {name: $(KSERF_NODE)}}}]}}]} | nodeSelector: Required value
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, fenceAgent, job and webhook
@@ -273,7 +274,7 @@ final class Manifests {
       SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], memberSelector: {tags: {role: dns}}}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
       SerfHealing {%h, steps: [{cordon: {}}]}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, steps: [{taint: {}}, {after: 3m, evict: {}}]}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, nodeConditions: [{type: KernelDeadlock}, {type: GpuHealthy, status: 'False'}], steps: [{taint: {}}, {after: 3m, evict: {}}]}}
       SerfFence {%f, after: 30s}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'https://example.org', secretRef: {name: s}}}}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}}}]}

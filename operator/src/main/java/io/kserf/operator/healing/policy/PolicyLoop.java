@@ -215,7 +215,7 @@ public final class PolicyLoop implements VerdictSource {
   }
 
   /**
-   * Whether a user may have changed the node, or its readiness has changed. Heartbeats are not
+   * Whether a user may have changed the node, or a condition has changed. Heartbeats are not
    * relevant.
    */
   private static boolean isRelevant(Node node, Node previous) {
@@ -223,7 +223,15 @@ public final class PolicyLoop implements VerdictSource {
         || !node.getMetadata().getAnnotations().equals(previous.getMetadata().getAnnotations())
         || !node.getSpec().equals(previous.getSpec())
         || !NodeExemption.of(node, Duration.ZERO).equals(NodeExemption.of(previous, Duration.ZERO))
-        || ClusterNode.isReady(node) != ClusterNode.isReady(previous);
+        || !conditionsOf(node).equals(conditionsOf(previous));
+  }
+
+  /** Leaves out SerfReachable, which the operator itself writes to every node. */
+  private static List<String> conditionsOf(Node node) {
+    return node.getStatus().getConditions().stream()
+        .filter(it -> !ReportedCondition.REACHABLE.equals(it.getType()))
+        .map(it -> it.getType() + "=" + it.getStatus())
+        .toList();
   }
 
   /** Only the {@link PolicyThread} uses the state of this class. */

@@ -2,6 +2,7 @@ package io.kserf.operator.kubernetes.watches;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
@@ -119,7 +120,8 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
    * whether a node is ready and schedulable.
    *
    * @param annotations further annotations to keep
-   * @param conditions types of further conditions to keep
+   * @param conditions types of further conditions to keep in full. All others keep only their
+   *     status
    */
   public static TrimmedItemStore<Node> ofNodes(Set<String> annotations, Set<String> conditions) {
     return new TrimmedItemStore<>(
@@ -141,12 +143,24 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
                   .toList());
           status.setConditions(
               node.getStatus().getConditions().stream()
-                  .filter(it -> "Ready".equals(it.getType()) || conditions.contains(it.getType()))
+                  .map(
+                      it ->
+                          "Ready".equals(it.getType()) || conditions.contains(it.getType())
+                              ? it
+                              : statusOnly(it))
                   .toList());
           status.setNodeInfo(new NodeSystemInfo());
           status.getNodeInfo().setBootID(ClusterNode.bootId(node));
           node.setStatus(status);
         });
+  }
+
+  private static NodeCondition statusOnly(NodeCondition condition) {
+    var trimmed = new NodeCondition();
+    trimmed.setType(condition.getType().intern());
+    trimmed.setStatus(condition.getStatus().intern());
+    trimmed.setAdditionalProperties(Map.of());
+    return trimmed;
   }
 
   /** Keeps only the matching labels and annotations, and drops owners and finalizers. */

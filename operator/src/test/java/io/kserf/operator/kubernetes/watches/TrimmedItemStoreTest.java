@@ -1,6 +1,7 @@
 package io.kserf.operator.kubernetes.watches;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
@@ -37,13 +38,18 @@ class TrimmedItemStoreTest {
     assertThat(node.getSpec().getPodCIDR()).isNull();
     assertThat(node.getSpec().getTaints()).extracting(Taint::getKey).containsExactly("gpu");
     assertThat(node.getStatus().getConditions())
-        .extracting(NodeCondition::getType)
-        .containsExactly("Ready", "Wanted");
+        .extracting(NodeCondition::getType, NodeCondition::getStatus, NodeCondition::getMessage)
+        .containsExactly(
+            tuple("Ready", "True", "text"),
+            tuple("Wanted", "True", "text"),
+            tuple("Other", "True", null));
   }
 
   private static NodeCondition condition(String type) {
     var condition = new NodeCondition();
     condition.setType(type);
+    condition.setStatus("True");
+    condition.setMessage("text");
     return condition;
   }
 }

@@ -11,6 +11,7 @@ import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.permission.HealingKey;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Digest;
+import io.kserf.operator.common.util.Enums;
 import java.time.Instant;
 import java.util.List;
 
@@ -68,7 +69,7 @@ public final class HealingFactory {
             awaySince,
             now,
             node.diagnosis(),
-            node.isKubeletHung(),
+            node.degradation().map(failure -> Enums.nameOf(failure.kind())).orElse(null),
             node.finding().evidence(),
             mode,
             spec.announce(),

@@ -16,6 +16,7 @@ import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.diagnosis.NodeMonitor;
 import io.kserf.healing.evidence.Evidence.MemberState;
 import io.kserf.healing.evidence.EvidenceCollector;
+import io.kserf.healing.evidence.GrayFailure;
 import io.kserf.healing.evidence.NodeLeaseTracker;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Action;
@@ -220,7 +221,9 @@ public final class PolicyController {
         SerfHealingPolicySpecBuilder.builder(policy.getSpec())
             .mode(Mode.OBSERVE)
             .steps(List.of())
-            .grayFailures(new GrayFailures(gray.enabled(), gray.hungKubelet(), List.of()))
+            .grayFailures(
+                new GrayFailures(
+                    gray.enabled(), gray.hungKubelet(), gray.nodeConditions(), List.of()))
             .build());
     return observing;
   }
@@ -380,16 +383,18 @@ public final class PolicyController {
             .filter(key -> key.diagnosis() == Diagnosis.NODE_DOWN)
             .map(HealingKey::nodeUid)
             .collect(Collectors.toSet());
-    var hungKubelets =
-        active.values().stream()
-            .filter(it -> it.getSpec().kubeletHung())
-            .map(it -> it.getSpec().node().uid())
-            .collect(Collectors.toSet());
+    var degraded = new HashMap<String, GrayFailure.Kind>();
+    for (var healing : active.values()) {
+      var cause = GrayFailure.Kind.named(healing.getSpec().cause());
+      if (cause.isPresent()) {
+        degraded.put(healing.getSpec().node().uid(), cause.get());
+      }
+    }
     var demand =
         new EvidenceCollector.Demand(
             tracked,
             down,
-            hungKubelets,
+            degraded,
             uid -> mayGetStep(spec, active.get(HealingKey.down(uid))),
             leads());
     var findings = monitor.observe(spec, nodes, demand);

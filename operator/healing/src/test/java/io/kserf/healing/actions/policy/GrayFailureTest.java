@@ -352,13 +352,6 @@ class GrayFailureTest {
   }
 
   @Test
-  void aNodeThatIsNotReadyIsLeftToKubernetes() {
-    world.setCondition("n5", "Ready", "False", "");
-    drop("n5/(canary|pod)");
-    assertNothingIsNamedFor(20);
-  }
-
-  @Test
   void neitherAPausedNodeNorASuspendedPolicyGetsTheCondition() {
     world.edit(
         "n5",

@@ -175,7 +175,7 @@ final class PolicyWorld
     setCondition(name, new ReportedCondition(type, status, reason, ""));
   }
 
-  private void setCondition(String name, ReportedCondition value) {
+  void setCondition(String name, ReportedCondition value) {
     var conditions = new ArrayList<>(node(name).getStatus().getConditions());
     conditions.removeIf(it -> it.getType().equals(value.type()));
     if (!value.isAbsent()) {

@@ -1,0 +1,98 @@
+package io.kserf.healing.diagnosis;
+
+import io.kserf.api.v1alpha1.healing.GrayFailures;
+import io.kserf.healing.evidence.Evidence;
+import io.kserf.healing.evidence.GrayFailure;
+import io.kserf.healing.evidence.ReportedCondition;
+import io.kserf.healing.evidence.Timings;
+import io.kserf.operator.common.resources.ClusterNode;
+import io.kserf.operator.common.util.Enums;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * When a node works only in part. A dead node has silent pods and keeps its conditions, so each
+ * fault counts only together with a sign of life. Pure.
+ */
+final class GrayDiagnosis {
+  /** A kubelet puts this into its condition Ready during a graceful shutdown. */
+  private static final String SHUTTING_DOWN = "node is shutting down";
+
+  private GrayDiagnosis() {}
+
+  /** Returns the node's most serious fault. A fault of its own comes before a fault of a path. */
+  static Optional<GrayFailure> of(Evidence node, GrayFailures settings, Instant now) {
+    if (!settings.enabled() || node.insufficientData().isPresent()) {
+      return Optional.empty();
+    }
+    if (isKubeletHung(node, now)) {
+      var message =
+          "the agent of %s answers, but its kubelet has stopped reporting to the API server";
+      return Optional.of(
+          GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(node.name())));
+    }
+    var probed = probedFault(node, now);
+    if (probed.isPresent() && probed.get().degradesNode()) {
+      return probed;
+    }
+    var reported = reportedFault(node, settings, now);
+    return reported.isPresent() ? reported : probed;
+  }
+
+  /** After an outage, the kubelet needs longer to come back than the agent. */
+  private static boolean isKubeletHung(Evidence node, Instant now) {
+    return agentWorks(node)
+        && !node.isReady()
+        && now.isAfter(node.memberSince().plus(Timings.RECONNECT_TIME))
+        && node.hasMissed(NodeDiagnosis.RENEWALS_WITHOUT_AGENT);
+  }
+
+  private static Optional<GrayFailure> probedFault(Evidence node, Instant now) {
+    var silentFrom = node.podNetwork().hostSilentFrom();
+    boolean hostWorks =
+        silentFrom.isPresent()
+            && (now.isBefore(silentFrom.get()) || node.keepsRenewingSince(silentFrom.get(), now));
+    return agentWorks(node) || hostWorks ? node.podNetwork().failure() : Optional.empty();
+  }
+
+  /** Returns the fault that the kubelet or a monitor reports in the Node's conditions. */
+  private static Optional<GrayFailure> reportedFault(
+      Evidence node, GrayFailures settings, Instant now) {
+    boolean isAlive = agentWorks(node) || node.keepsRenewingSince(node.memberSince(), now);
+    if (!isAlive || ClusterNode.isUnheardOf(node.node()) || isStartingOrStopping(node)) {
+      return Optional.empty();
+    }
+    if (!node.isReady()) {
+      var message = "the kubelet of %s is running, but reports that the node is not Ready";
+      return Optional.of(
+          GrayFailure.of(GrayFailure.Kind.NOT_READY, message.formatted(node.name())));
+    }
+    for (var unhealthy : settings.nodeConditions()) {
+      var condition = ReportedCondition.of(node.node(), unhealthy.type());
+      if (condition.status().equals(Enums.nameOf(unhealthy.status()))) {
+        var message =
+            "%s has the condition %s=%s"
+                .formatted(node.name(), condition.type(), condition.status());
+        return Optional.of(GrayFailure.of(GrayFailure.Kind.NODE_CONDITION, message));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Every node is not Ready at these times. A fault that was found earlier, possibly by another
+   * operator, still counts.
+   */
+  private static boolean isStartingOrStopping(Evidence node) {
+    boolean isKnownFault =
+        node.healedFor().isPresent()
+            || !ReportedCondition.of(node.node(), ReportedCondition.DEGRADED).isAbsent();
+    return !isKnownFault
+        && (node.isStarting()
+            || ReportedCondition.of(node.node(), "Ready").message().contains(SHUTTING_DOWN));
+  }
+
+  private static boolean agentWorks(Evidence node) {
+    return node.member() == Evidence.MemberState.ALIVE && node.agentAnswers();
+  }
+}
