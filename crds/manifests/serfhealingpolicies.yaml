@@ -347,11 +347,11 @@ spec:
                               - "PreferNoSchedule"
                               type: "string"
                             key:
-                              description: "The taint's key. Default: kserf.io/unreachable."
+                              description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                               maxLength: 253
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "taint.key takes a name such as kserf.io/unreachable;\
+                              - message: "taint.key takes a name such as status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable;\
                                   \ those of node.kubernetes.io/ are Kubernetes' own"
                                 rule: "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                                   \ && !self.startsWith('node.kubernetes.io/')"
@@ -1103,11 +1103,11 @@ spec:
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key. Default: kserf.io/unreachable."
+                          description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                           maxLength: 253
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "taint.key takes a name such as kserf.io/unreachable;\
+                          - message: "taint.key takes a name such as status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable;\
                               \ those of node.kubernetes.io/ are Kubernetes' own"
                             rule: "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                               \ && !self.startsWith('node.kubernetes.io/')"

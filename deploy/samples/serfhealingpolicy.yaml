@@ -8,7 +8,7 @@ metadata:
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
   steps:
-    - taint: {}  # kserf.io/unreachable:NoSchedule
+    - taint: {}  # status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable:NoSchedule
     - replacePods: {}  # at once if a Deployment has no working pod left, and otherwise after a minute
       timeout: 5s  # so that a refused request does not delay the next steps
     - event: {name: node-lost, undoName: node-back}

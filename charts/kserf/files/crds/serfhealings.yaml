@@ -586,7 +586,7 @@ spec:
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key. Default: kserf.io/unreachable."
+                          description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                           maxLength: 253
                           type: "string"
                         value:

@@ -1,5 +1,5 @@
 # Moves a database off a node that is down: resets the connections to the node, turns the machine off, releases its Leases, pods and volumes, and
-# turns it on again. Use it instead of serfhealingpolicy.yaml. Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and
+# turns it on again. combined.yaml adds half-dead nodes. Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and
 # password. The policy needs the permissions of kubectl apply -k deploy/healing, and only records what it would do until mode is Enforce.
 # docs/guides/fail-over-a-database.md explains each step.
 apiVersion: kserf.io/v1alpha1

@@ -108,7 +108,9 @@ class MainPathIT {
       playground.awaitField("serffences", "{.items[*].status.phase}", "On");
       assertThat(bmc.resets).containsExactly("node-2 ForceOff", "node-2 On");
       assertThat(taintsOf("node-2"))
-          .contains("kserf.io/unreachable", "node.kubernetes.io/out-of-service");
+          .contains(
+              "status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable",
+              "node.kubernetes.io/out-of-service");
 
       playground.shell("deploy/local/node on node-2");
 

@@ -24,7 +24,11 @@ final class Samples {
 
   /** These files need the real cluster's kube-proxy and kubelets. */
   private static final List<String> FOR_THE_REAL_CLUSTER =
-      List.of("reset-connections.yaml", "gray-failures.yaml", "reload-prometheus.yaml");
+      List.of(
+          "reset-connections.yaml",
+          "gray-failures.yaml",
+          "combined.yaml",
+          "reload-prometheus.yaml");
 
   private final List<String> applied = new ArrayList<>();
 

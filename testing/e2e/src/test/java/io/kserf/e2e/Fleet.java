@@ -168,7 +168,7 @@ final class Fleet implements AutoCloseable {
   }
 
   static boolean isKserfs(Taint taint) {
-    return taint.getKey().equals("kserf.io/unreachable");
+    return taint.getKey().equals("status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable");
   }
 
   Stream<SerfFenceStatus> fences() {

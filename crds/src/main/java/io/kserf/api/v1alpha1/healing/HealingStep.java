@@ -49,7 +49,7 @@ public record HealingStep(
     @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
                 + " PodDisruptionBudgets, and only if they consent. If a budget forbids an"
-                + " eviction, the operator tries again until the timeout.")
+                + " eviction, the operator tries again.")
         @Nullable Eviction evict,
     @JsonPropertyDescription(
             "Runs a Job and waits until it has succeeded. The Job is stopped after the"
@@ -66,7 +66,7 @@ public record HealingStep(
             "Deletes the node's Machine of Cluster API, if a MachineSet will replace it.")
         @Nullable DeleteMachine deleteMachine,
     @JsonPropertyDescription(
-            "How long the operator tries the step. After that the step has failed, and the next one starts. A fence has no time limit: its timeout applies to each Job or webhook, and to the effect of a request to a BMC. Default: 2m.")
+            "How long later steps wait for this step. After that the step has failed, but is still tried again while the node is down, except for a Job that has run. A fence has no time limit: its timeout applies to each Job or webhook, and to the effect of a request to a BMC. Default: 2m.")
         @Size(max = 18)
         @ValidationRule(
             value =
@@ -152,14 +152,15 @@ public record HealingStep(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record NodeTaint(
-      @JsonPropertyDescription("The taint's key. Default: kserf.io/unreachable.")
+      @JsonPropertyDescription(
+              "The taint's key. The Cluster Autoscaler copies a taint to its templates for new nodes, unless the key has the default's prefix. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable.")
           @Size(max = 253)
           @ValidationRule(
               value =
                   "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')"
                       + " && !self.startsWith('node.kubernetes.io/')",
               message =
-                  "taint.key takes a name such as kserf.io/unreachable; those of"
+                  "taint.key takes a name such as example.com/lost; those of"
                       + " node.kubernetes.io/ are Kubernetes' own")
           String key,
       @JsonPropertyDescription("The taint's value. None if not set.")
@@ -174,7 +175,9 @@ public record HealingStep(
           Toleration.Effect effect)
       implements Action {
     public NodeTaint {
-      key = Objects.requireNonNullElse(key, "kserf.io/unreachable");
+      key =
+          Objects.requireNonNullElse(
+              key, "status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable");
       effect = Objects.requireNonNullElse(effect, Toleration.Effect.NO_SCHEDULE);
     }
 

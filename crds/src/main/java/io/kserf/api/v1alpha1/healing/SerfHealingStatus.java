@@ -34,19 +34,26 @@ public record SerfHealingStatus(
         @Size(max = 64)
         List<SkippedPods> skippedPods,
     @JsonPropertyDescription(
+            "Up to three of the replacements that do not work yet, each as a sentence with the pod and the reason.")
+        @Size(max = SerfHealingStatus.MAX_PENDING_REPLACEMENTS)
+        List<String> pendingReplacements,
+    @JsonPropertyDescription(
             "How the healing ended. Recovered: the node came back, and all steps are undone. NodeGone: the Node was deleted or replaced. Released: the policy no longer covers the node, and all steps are undone.")
         @Nullable HealingOutcome outcome,
     @JsonPropertyDescription("When the healing ended.") @Nullable Instant completionTime,
     @JsonPropertyDescription(
-            "Ready: all steps have succeeded, or the healing has ended. Otherwise the message says what the healing waits for."
+            "Ready: all steps have succeeded and their replacement pods work, or the healing has ended. Otherwise the message says what the healing waits for."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
     implements HasConditions {
 
+  public static final int MAX_PENDING_REPLACEMENTS = 3;
+
   public SerfHealingStatus {
     steps = ImmutableCopies.of(steps);
     skippedPods = ImmutableCopies.of(skippedPods);
+    pendingReplacements = ImmutableCopies.of(pendingReplacements);
     conditions = ImmutableCopies.of(conditions);
   }
 
@@ -90,6 +97,9 @@ public record SerfHealingStatus(
       @JsonPropertyDescription("When the operator started to undo the step.")
           @Nullable Instant undoTime,
       @JsonPropertyDescription(
+              "When a step that has failed is tried again, if the node is still down.")
+          @Nullable Instant retryTime,
+      @JsonPropertyDescription(
               "Whether the result of an attempt has been recorded since the step, or its undoing, last started.")
           @JsonInclude(JsonInclude.Include.NON_DEFAULT)
           boolean attempted) {
@@ -97,13 +107,18 @@ public record SerfHealingStatus(
      * Returns a step that has just entered this phase, and has neither an attempt nor a message.
      */
     public static StepStatus of(String name, StepPhase phase, @Nullable Instant startTime) {
-      return new StepStatus(name, phase, null, startTime, null, false);
+      return new StepStatus(name, phase, null, startTime, null, null, false);
     }
 
     /** Returns this step with the result of an attempt, whose detail may be empty. */
     public StepStatus afterAttempt(StepPhase newPhase, String detail) {
       return new StepStatus(
-          name, newPhase, detail.isEmpty() ? null : detail, startTime, undoTime, true);
+          name, newPhase, detail.isEmpty() ? null : detail, startTime, undoTime, null, true);
+    }
+
+    /** Returns this step with the time of its next attempt. */
+    public StepStatus retriedAt(Instant time) {
+      return new StepStatus(name, phase, message, startTime, undoTime, time, attempted);
     }
 
     /** When the step's latest operation started: its undoing, or else its execution. */

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * moment that it is unreachable until its healing is over. So a zone that fails one node after
  * another is seen as a storm before the first step, and a node that is back but not yet stable does
  * not let the next healing start.
+ *
+ * <p>A node that is away on purpose counts neither as unhealthy nor towards the total.
  */
 public final class HealingBudget {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -30,12 +32,12 @@ public final class HealingBudget {
 
   private final SerfHealingPolicy policy;
   private final HealingLimits limits;
-  private final int selected;
+  private int counted;
   private final Instant now;
   private final List<SerfHealing> healings;
   private final Map<String, Integer> unhealthyByZone = new HashMap<>();
-  private final int unhealthy;
-  private final int degraded;
+  private int unhealthy;
+  private int degraded;
 
   /**
    * @param selected the number of nodes that the policy selects
@@ -50,7 +52,7 @@ public final class HealingBudget {
       Instant now) {
     this.policy = policy;
     this.limits = policy.getSpec().limits();
-    this.selected = selected;
+
     this.now = now;
     this.healings = new ArrayList<>(healings);
     var beingHealed =
@@ -58,19 +60,18 @@ public final class HealingBudget {
             .filter(HealingBudget::isActiveForDownNode)
             .map(healing -> healing.getSpec().node().uid())
             .collect(Collectors.toSet());
-    nodes.stream()
-        .filter(node -> node.mayBeDown() || beingHealed.contains(node.uid()))
-        .forEach(node -> unhealthyByZone.merge(node.zone(), 1, Integer::sum));
-    unhealthy = unhealthyByZone.values().stream().mapToInt(Integer::intValue).sum();
-    degraded =
-        (int)
-            nodes.stream()
-                .filter(
-                    node ->
-                        node.isUnhealthy()
-                            && !node.mayBeDown()
-                            && !beingHealed.contains(node.uid()))
-                .count();
+    counted = selected;
+    for (var node : nodes) {
+      boolean mayBeDown = node.mayBeDown() || beingHealed.contains(node.uid());
+      if ((mayBeDown || node.isDegraded()) && NodeExemption.isAwayOnPurpose(node, now)) {
+        counted--;
+      } else if (mayBeDown) {
+        unhealthy++;
+        unhealthyByZone.merge(node.zone(), 1, Integer::sum);
+      } else if (node.isDegraded()) {
+        degraded++;
+      }
+    }
   }
 
   static boolean isActiveForDownNode(SerfHealing healing) {
@@ -90,7 +91,7 @@ public final class HealingBudget {
     var text = limits.maxUnhealthy().getStrVal();
     return text == null
         ? limits.maxUnhealthy().getIntVal()
-        : Math.max(1, Math.ceilDiv(selected * Integer.parseInt(text.replace("%", "")), 100));
+        : Math.max(1, Math.ceilDiv(counted * Integer.parseInt(text.replace("%", "")), 100));
   }
 
   /**
@@ -103,7 +104,7 @@ public final class HealingBudget {
 
   public String summary() {
     return "%d of %d nodes are unhealthy, and the limit is %d"
-        .formatted(unhealthy(), selected, maxUnhealthy());
+        .formatted(unhealthy(), counted, maxUnhealthy());
   }
 
   /** Counts a healing that starts now. */

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.healing.diagnosis.NodeHealth;
+import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Timings;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +24,9 @@ import java.util.stream.Stream;
  * because some tools wait for that before they remove their marker. Only a cordon stays, if the
  * marker's owner relies on it. Pure.
  *
- * <p>A cordon alone is not a marker. Neither is a condition that Kubernetes sets by itself, or the
- * taint of a tool that repairs the node in response to one of Kserf's conditions or taints.
+ * <p>A cordon is a marker only together with a shutdown. A condition that Kubernetes sets by itself
+ * is no marker, and neither is the taint of a tool that repairs the node in response to one of
+ * Kserf's conditions or taints.
  */
 public final class NodeExemption {
 
@@ -39,24 +42,31 @@ public final class NodeExemption {
    */
   private static final String SHUTDOWN_IN_PROGRESS = "GracefulNodeShutdownInProgress";
 
-  private static final List<Marker> MARKERS =
+  /**
+   * These markers forbid a healing, but do not explain why a node is away. MachineHealthCheck
+   * respects the annotations on Machines, and so does the step {@code deleteMachine}.
+   */
+  private static final List<Marker> EXCLUSIONS =
+      List.of(
+          label(
+              "remediation.medik8s.io/exclude-from-remediation",
+              "the node is excluded from healing"),
+          annotation("cluster.x-k8s.io/skip-remediation", "the node is excluded from healing"),
+          annotation("cluster.x-k8s.io/paused", "the node is paused"));
+
+  /** A node with one of these markers is expected to go away. */
+  private static final List<Marker> MAINTENANCE =
       List.of(
           // Kubernetes 1.37 defines these conditions, and leaves it to administrators to set them.
           // MaintenancePlanned is not a marker, because the node runs pods until the maintenance.
           condition("MaintenanceInProgress", "maintenance is in progress"),
           condition(DRAIN_IN_PROGRESS, "it is being drained"),
           condition(DRAINED, "it was drained"),
-          // medik8s. Its Node Maintenance Operator sets both taints.
-          label(
-              "remediation.medik8s.io/exclude-from-remediation",
-              "the node is excluded from healing"),
+          // The Node Maintenance Operator of medik8s sets both taints.
+
           taint("medik8s.io/drain", "the Node Maintenance Operator is maintaining it").withCordon(),
           taint("kubevirt.io/drain", "the Node Maintenance Operator is maintaining it")
               .withCordon(),
-          // Cluster API. MachineHealthCheck respects these annotations on Machines, and so does the
-          // machine step.
-          annotation("cluster.x-k8s.io/skip-remediation", "the node is excluded from healing"),
-          annotation("cluster.x-k8s.io/paused", "the node is paused"),
           // These tools need no cordon. They only taint a node, and remove the taint if they decide
           // to keep the node.
           taint("ToBeDeletedByClusterAutoscaler", "the Cluster Autoscaler is removing it"),
@@ -210,7 +220,9 @@ public final class NodeExemption {
   }
 
   private static Stream<String> names(Kind kind) {
-    return MARKERS.stream().filter(marker -> marker.kind() == kind).map(Marker::name);
+    return Stream.concat(MAINTENANCE.stream(), EXCLUSIONS.stream())
+        .filter(marker -> marker.kind() == kind)
+        .map(Marker::name);
   }
 
   /**
@@ -219,10 +231,40 @@ public final class NodeExemption {
    * @param failedFor the time since the node's member failed
    */
   public static Optional<String> of(Node node, Duration failedFor) {
+    var exclusion = EXCLUSIONS.stream().filter(marker -> marker.isOn(node)).findFirst();
+    return exclusion.isPresent() ? exclusion.map(Marker::toString) : maintenanceOf(node, failedFor);
+  }
+
+  /** Describes why the node must not be healed; empty if it may be. */
+  static Optional<String> of(NodeHealth node, Instant now) {
+    return wasCordonedAndShutDown(node)
+        ? Optional.of("a user or another tool has cordoned the node and shut it down")
+        : of(node.node(), awayFor(node, now));
+  }
+
+  /** Whether the node's absence is intended, and so is no sign of a wider fault. */
+  static boolean isAwayOnPurpose(NodeHealth node, Instant now) {
+    return isPaused(node.node())
+        || wasCordonedAndShutDown(node)
+        || maintenanceOf(node.node(), awayFor(node, now)).isPresent();
+  }
+
+  /** An agent leaves when its machine shuts down, and fails when its machine does. */
+  private static boolean wasCordonedAndShutDown(NodeHealth node) {
+    return node.mayBeDown()
+        && node.member() == Evidence.MemberState.ABSENT
+        && isCordonedByOthers(node.node());
+  }
+
+  private static Duration awayFor(NodeHealth node, Instant now) {
+    return Duration.between(node.awaySince().orElse(now), now);
+  }
+
+  private static Optional<String> maintenanceOf(Node node, Duration failedFor) {
     if (node.getMetadata().getDeletionTimestamp() != null) {
       return Optional.of("the Node is being deleted");
     }
-    return MARKERS.stream()
+    return MAINTENANCE.stream()
         .filter(marker -> marker.isOn(node) && failedFor.compareTo(marker.countsFor()) <= 0)
         .findFirst()
         .map(Marker::toString);
@@ -230,7 +272,7 @@ public final class NodeExemption {
 
   /** Describes the marker whose owner relies on the node being cordoned; empty if there is none. */
   public static Optional<String> requiringCordon(Node node) {
-    return MARKERS.stream()
+    return MAINTENANCE.stream()
         .filter(marker -> marker.needsCordon() && marker.isOn(node))
         .findFirst()
         .map(Marker::toString);

@@ -156,8 +156,7 @@ public final class Permissions {
     if (unlessPaused(policy, node.node()) instanceof Held held) {
       return held;
     }
-    var now = clock.instant();
-    var marker = NodeExemption.of(node.node(), Duration.between(node.awaySince().orElse(now), now));
+    var marker = NodeExemption.of(node, clock.instant());
     return marker.isPresent() ? new Held(HoldReason.EXEMPT, marker.get()) : ALLOWED;
   }
 

@@ -161,7 +161,7 @@ class NodeExemptionTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "kserf.io/unreachable",
+        "status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable",
         "node.kubernetes.io/unreachable",
         "node.kubernetes.io/unschedulable",
         "example.com/gpu"

@@ -2,7 +2,9 @@ package io.kserf.healing.permission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
@@ -17,8 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PermissionsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -63,6 +69,51 @@ class PermissionsTest {
 
     nodes.add(notReady(Healings.lost("n2", Diagnosis.AGENT_DOWN, NOW)));
     assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  static Stream<Consumer<Node>> intendedAbsences() {
+    return Stream.of(
+        node -> node.getMetadata().setDeletionTimestamp(NOW.toString()),
+        node -> node.getMetadata().setAnnotations(Map.of("kserf.io/paused", "true")),
+        node ->
+            node.getSpec()
+                .setTaints(
+                    List.of(new Taint("NoSchedule", "ToBeDeletedByClusterAutoscaler", null, "1"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("intendedAbsences")
+  void aNodeThatIsAwayOnPurposeCountsNeitherAsUnhealthyNorTowardsTheTotal(Consumer<Node> mark) {
+    IntStream.range(1, 5).forEach(i -> nodes.add(Healings.alive("n" + i, NOW)));
+    nodes.add(Healings.lost("n5", Diagnosis.NODE_DOWN, NOW));
+    mark.accept(nodes.getLast().node());
+
+    assertThat(budget("{}").summary()).isEqualTo("1 of 5 nodes are unhealthy, and the limit is 1");
+    assertThat(blocker("{maxUnhealthyPerZone: 1}")).isEmpty();
+  }
+
+  @Test
+  void aNodeThatIsOnlyExcludedFromHealingCounts() {
+    nodes.add(Healings.lost("n1", Diagnosis.NODE_DOWN, NOW));
+    nodes
+        .getLast()
+        .node()
+        .getMetadata()
+        .setAnnotations(Map.of("cluster.x-k8s.io/skip-remediation", ""));
+
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  @Test
+  void aCordonedNodeIsAwayOnPurposeIfItHasShutDownButNotIfItHasFailed() {
+    var failed = Healings.lost("n1", Diagnosis.NODE_DOWN, NOW);
+    failed.node().getSpec().setUnschedulable(true);
+    nodes.add(failed);
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+
+    nodes.set(1, NodeHealthBuilder.builder(failed).member(MemberState.ABSENT).build());
+    assertThat(blocker("{maxUnhealthy: 1}")).isEmpty();
+    assertThat(permissions.allows(new Action.StartHealing(budget("{}"), nodes.get(1)))).isFalse();
   }
 
   private static NodeHealth notReady(NodeHealth health) {

@@ -96,14 +96,15 @@ final class SimulatedHealingWorker extends SimulatedWorker<SerfHealing> implemen
 
   @Override
   public StepOutcome attempt(Operation operation, StepRequest request) {
+    boolean executes = operation == Operation.EXECUTE || operation == Operation.RETRY;
     var answer = tryRead(() -> controlPlane.node(request.node()));
     operator.oracle.actions.onRequest(request);
     if (answer.isEmpty()) {
-      return operation == Operation.EXECUTE ? REFUSED : new StepOutcome.Postponed("no answer");
+      return executes ? REFUSED : new StepOutcome.Postponed("no answer");
     }
     var node =
         answer.get().filter(it -> it.getMetadata().getUid().equals(object.getSpec().node().uid()));
-    if (operation == Operation.EXECUTE) {
+    if (executes) {
       return node.isEmpty() || request.isOutdated()
           ? StepRequest.OUTDATED
           : execute(request, node.get());

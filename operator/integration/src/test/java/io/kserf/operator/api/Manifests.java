@@ -268,7 +268,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, deleteMachine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {enabled: false, otherPodsAfter: 1m}}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {}}, {replacePods: {otherPodsAfter: 2m, deleteEmptyDirData: true}}]}
       SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], memberSelector: {tags: {role: dns}}}

@@ -29,7 +29,7 @@ class HealingBenchmark {
         "heal",
         "recovery: {stableFor: 1s}, announce: {delay: 0s}, limits: {maxUnhealthy:"
             + " 1, cooldown: 0s, maxStartsPerMinute: 60}, steps: [{event: {name: node-lost}},"
-            + " {taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {cordon: {}}]");
+            + " {taint: {key: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable, effect: NoSchedule}}, {cordon: {}}]");
     var took = new ArrayList<Double>();
     for (int i = 0; i < HEALINGS; i++) {
       took.add(healing());

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   static final Duration SOON = Patience.DEADLINE;
-  static final String TAINT = "kserf.io/unreachable";
+  static final String TAINT = "status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable";
 
   /** Settings of a policy that acts as soon as possible. */
   static final String QUICK =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("full")
 class HealingInterruptedIT {
   private static final String STEPS =
-      "steps: [{taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"
+      "steps: [{taint: {key: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"
           + " {cordon: {}}]";
 
   private static final StepPhase[] ALL_DONE =

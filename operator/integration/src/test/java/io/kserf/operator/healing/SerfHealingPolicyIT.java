@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("full")
 class SerfHealingPolicyIT {
   private static final String STEPS =
-      "steps: [{after: 0s, taint: {key: kserf.io/unreachable, effect: NoExecute}}, {cordon: {}}]";
+      "steps: [{after: 0s, taint: {key: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable, effect: NoExecute}}, {cordon: {}}]";
 
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 
@@ -286,7 +286,10 @@ class SerfHealingPolicyIT {
     healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=2m");
 
     healing.awaitHealing("heal", status -> status.blockedBy() == BlockedBy.COOLDOWN);
-    assertThat(healing.kubectlNode("d", "{.spec.taints[?(@.key=='kserf.io/unreachable')].effect}"))
+    assertThat(
+            healing.kubectlNode(
+                "d",
+                "{.spec.taints[?(@.key=='status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable')].effect}"))
         .isEqualTo("NoSchedule");
     assertThat(healing.hasTaint("d", "evicts")).isFalse();
   }

@@ -11,6 +11,7 @@ import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.binaries.LoggedProcess;
 import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.kube.ApiServer;
@@ -398,6 +399,30 @@ class WorkloadsIT {
     startReplacement();
     apps.kubectl("delete", "node/" + healing.full("d"));
     apps.awaitNodes("web", "a");
+  }
+
+  @Test
+  @Tag("full")
+  void theHealingNamesEachReplacementThatCannotRunAndIsHealedWhenAllDo() {
+    apps.create("Deployment", "spread", "replicas: 3", "", NEEDS_ROOM);
+    apps.run("spread", "a", "b", "d");
+    apps.create("Deployment", "tolerant", "", "", "nodeName: " + healing.full("d"));
+    apps.run("tolerant", "d");
+    apps.deploy("web");
+    healing.policy("heal", "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 0s}}]");
+
+    healing.die("d");
+    healing.awaitHealing(
+        "heal",
+        status ->
+            ClusterFixture.reason(status).equals("ReplacementPending")
+                && ClusterFixture.message(status)
+                    .matches(
+                        "pod \\S+/spread-\\S+ cannot be scheduled: .*Insufficient example.com/room.*/tolerant-\\S+ is bound to the lost node .*/web-\\S+ is not available yet .*"));
+
+    apps.kubectl("delete", "deployment/spread", "deployment/tolerant");
+    apps.run("web", "a");
+    healing.awaitHealing("heal", status -> ClusterFixture.reason(status).equals("Healed"));
   }
 
   private void awaitReattached(String app) {

@@ -84,9 +84,7 @@ final class EndpointReadiness {
             "ports.protocol",
             "endpoints.addresses",
             "endpoints.conditions",
-            "endpoints.hints",
             "endpoints.nodeName",
-            "endpoints.zone",
             "endpoints.targetRef.uid");
     return StreamingClient.of(client, EndpointSlice.class, fields).inNamespace(namespace);
   }
@@ -96,6 +94,7 @@ final class EndpointReadiness {
         Fields.of(
             "spec.publishNotReadyAddresses",
             "spec.sessionAffinity",
+            "spec.clusterIP",
             "spec.internalTrafficPolicy",
             "spec.externalTrafficPolicy");
     return StreamingClient.of(client, Service.class, fields).inNamespace(namespace);

@@ -17,6 +17,7 @@ import io.kserf.operator.common.util.Listing;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,6 +63,9 @@ final class EvictionExecutor implements StepExecutor {
               pod, () -> workloads.deploymentOf(pod), step.deleteEmptyDirData());
       if (objection.isPresent()) {
         skipped.put(ResourceNames.pathOf(pod), objection.get());
+      } else if (Instant.parse(pod.getMetadata().getCreationTimestamp())
+          .isAfter(request.startTime())) {
+        skipped.put(ResourceNames.pathOf(pod), SkipReason.NEW_POD);
       } else {
         pods.add(pod);
       }
@@ -69,7 +73,9 @@ final class EvictionExecutor implements StepExecutor {
     // In a random order, pods that cannot be evicted do not block the others.
     Collections.shuffle(pods);
     return evictAll(
-        pods, new StepOutcome.PodReport(SkipReason.count(step.title(), skipped), 0), request);
+        pods,
+        new StepOutcome.PodReport(SkipReason.count(step.title(), skipped), 0, List.of()),
+        request);
   }
 
   private StepOutcome evictAll(List<Pod> pods, StepOutcome.PodReport report, StepRequest request) {

@@ -18,12 +18,9 @@ import io.kserf.operator.kubernetes.watches.StreamingClient;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,63 +37,16 @@ final class PodReplacementExecutor implements StepExecutor {
    */
   private static final Duration REFUSAL_TIMEOUT = Duration.ofMinutes(10);
 
-  /**
-   * An admission webhook on the lost node makes each patch hang. The patches then continue in the
-   * background, so that the step's timeout applies and a fence is not delayed.
-   */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
-
-  private static final StepOutcome UNANSWERED =
-      new StepOutcome.Running("the API server has not answered yet");
-
   private final KubernetesClient client;
   private final PodRequests podRequests;
-  private final Map<String, CompletableFuture<StepOutcome>> attempts;
 
-  /**
-   * @param attempts the attempts whose outcomes have not been reported yet, by the healing's UID;
-   *     shared by all instances
-   */
-  PodReplacementExecutor(
-      KubernetesClient client,
-      PodRequests podRequests,
-      Map<String, CompletableFuture<StepOutcome>> attempts) {
-    this.attempts = attempts;
+  PodReplacementExecutor(KubernetesClient client, PodRequests podRequests) {
     this.client = client;
     this.podRequests = podRequests;
   }
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var _ =
-        attempts.computeIfAbsent(
-            request.healing().getMetadata().getUid(),
-            _ ->
-                CompletableFuture.supplyAsync(
-                    () -> StepExecutors.retryIfRefused(() -> replace(request)),
-                    Thread::startVirtualThread));
-    return awaitAttempt(request);
-  }
-
-  /** Returns {@link #UNANSWERED} if an attempt is still running. */
-  private StepOutcome awaitAttempt(StepRequest request) {
-    var key = request.healing().getMetadata().getUid();
-    var attempt = attempts.remove(key);
-    if (attempt == null) {
-      return StepOutcome.completed(StepPhase.DONE);
-    }
-    var outcome =
-        attempt
-            .copy()
-            .completeOnTimeout(UNANSWERED, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-            .join();
-    if (outcome.equals(UNANSWERED)) {
-      attempts.put(key, attempt);
-    }
-    return outcome;
-  }
-
-  private StepOutcome replace(StepRequest request) {
     var pods = podsOf(request);
     var workloads = new WorkloadReader(client, request);
     var detached = detachedAmong(pods, request);
@@ -126,7 +76,7 @@ final class PodReplacementExecutor implements StepExecutor {
     var candidates =
         pods.stream().filter(pod -> Pods.isActive(pod) && !PodReplacement.isDetached(pod)).toList();
     var skipped = new ConcurrentHashMap<String, SkipReason>();
-    var patched = new AtomicInteger();
+    var patched = new ConcurrentLinkedQueue<Pod>();
     var refusals =
         podRequests.forEach(
             candidates,
@@ -140,22 +90,24 @@ final class PodReplacementExecutor implements StepExecutor {
                     pod,
                     PodReplacement.detach(pod, deployment, request.healing()),
                     PodRequests.pods(client));
-                patched.incrementAndGet();
+                patched.add(pod);
               }
             });
     if (!refusals.isEmpty()) {
       return refused(refusals);
     }
-    if (skipped.size() + patched.get() < candidates.size()) {
+    if (skipped.size() + patched.size() < candidates.size()) {
       return request.isOutdated()
           ? StepRequest.OUTDATED
           : new StepOutcome.Running("some pods have changed since they were read");
     }
-    long requested = patched.get() + pods.stream().filter(PodReplacement::isDetached).count();
+    long requested = patched.size() + pods.stream().filter(PodReplacement::isDetached).count();
+    var detached = detachedAmong(pods, request);
     var report =
         new PodReport(
             SkipReason.count(request.step().title(), skipped),
-            patched.get() + detachedAmong(pods, request).size());
+            patched.size() + detached.size(),
+            PodReplacement.describePending(detached, patched, workloads));
     return new StepOutcome.Completed(
         StepPhase.DONE,
         "replacements were requested for %d of the node's %d pods"
@@ -178,9 +130,7 @@ final class PodReplacementExecutor implements StepExecutor {
   }
 
   private StepOutcome deleteOrReattachAll(StepRequest request) {
-    if (awaitAttempt(request).equals(UNANSWERED)) {
-      return UNANSWERED;
-    }
+
     var detached = detachedAmong(podsOf(request), request);
     if (detached.isEmpty()) {
       return StepOutcome.completed(StepPhase.REVERTED);

@@ -162,6 +162,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             case EXECUTE -> executors.execute(request, patientClient);
             case UNDO -> executors.undo(request, patientClient);
             case FOLLOW_UP -> executors.followUp(request, patientClient);
+            case RETRY -> executors.retry(request, patientClient);
             case CANCEL -> executors.cancel(request, patientClient);
           };
       if (outcome instanceof StepOutcome.Retry) {

@@ -14,22 +14,36 @@ import io.kserf.healing.actions.steps.StepRequest;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
 import java.util.function.Supplier;
 
-/**
- * Dispatches each step to its executor. All methods block until their requests have finished.
- * Thread-safe.
- */
+/** Dispatches each step to its executor. All methods block. Thread-safe. */
 public final class StepExecutors {
+  /** How long a pass waits for {@code replacePods} before it checks the step's timeout. */
+  private static final Duration REPLACEMENT_PATIENCE = Duration.ofSeconds(1);
+
+  private static final Duration RETRY_PATIENCE = Duration.ofMillis(100);
+
+  /** A request that is still running could repeat what has been undone. */
+  private static final StepOutcome STILL_RUNNING =
+      new StepOutcome.Postponed("an earlier attempt has not finished yet");
+
   private final HttpClients httpClients = new HttpClients();
   private final PodRequests podRequests = new PodRequests();
-  private final Map<String, CompletableFuture<StepOutcome>> replacements =
-      new ConcurrentHashMap<>();
+  private final BackgroundAttempts background = new BackgroundAttempts();
 
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
+    return request.step().replacePods() == null
+        ? attempt(request, client)
+        : background.run(request, () -> attempt(request, client), REPLACEMENT_PATIENCE);
+  }
+
+  /** Executes a step that has timed out. A later call returns the outcome of a slow attempt. */
+  public StepOutcome retry(StepRequest request, KubernetesClient client) {
+    return background.run(request, () -> attempt(request, client), RETRY_PATIENCE);
+  }
+
+  private StepOutcome attempt(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
         () -> {
           var executor = executorOf(request, client);
@@ -45,12 +59,18 @@ public final class StepExecutors {
   }
 
   public StepOutcome undo(StepRequest request, KubernetesClient client) {
+    if (!background.discardAll(request)) {
+      return STILL_RUNNING;
+    }
     return retryIfRefused(() -> executorOf(request, client).undo(request));
   }
 
   /** Executes the step {@code replacePods} again. Its detached pods need no evidence. */
   public StepOutcome followUp(StepRequest request, KubernetesClient client) {
-    return retryIfRefused(() -> executorOf(request, client).execute(request));
+    return background.run(
+        request,
+        () -> retryIfRefused(() -> executorOf(request, client).execute(request)),
+        REPLACEMENT_PATIENCE);
   }
 
   /**
@@ -58,6 +78,9 @@ public final class StepExecutors {
    * detached pods.
    */
   public StepOutcome cancel(StepRequest request, KubernetesClient client) {
+    if (!background.discardAll(request)) {
+      return STILL_RUNNING;
+    }
     return request.step().job() != null || request.step().replacePods() != null
         ? undo(request, client)
         : new StepOutcome.Completed(StepPhase.REVERTED, "the node is gone");
@@ -79,8 +102,7 @@ public final class StepExecutors {
       case HealingStep.NodeTaint _ -> new NodeMarkExecutor(client);
       case HealingStep.Cordon _ -> new CordonExecutor(client);
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
-      case HealingStep.ReplacePods _ ->
-          new PodReplacementExecutor(client, podRequests, replacements);
+      case HealingStep.ReplacePods _ -> new PodReplacementExecutor(client, podRequests);
       case HealingStep.Eviction eviction -> new EvictionExecutor(eviction, client);
       case HealingStep.DeleteMachine _ -> new MachineExecutor(client);
       case HealingJob job -> new JobStep(job, new JobExecutor(client));

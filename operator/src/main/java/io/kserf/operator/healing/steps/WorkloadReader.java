@@ -31,7 +31,9 @@ final class WorkloadReader implements PodReplacement.Workloads {
           "spec.replicas",
           "spec.minReadySeconds",
           "spec.strategy",
-          "spec.selector.matchLabels");
+          "spec.selector.matchLabels",
+          "status.conditions.type",
+          "status.conditions.message");
   private static final Fields REPLICA_FIELDS =
       Fields.of(
           "metadata.ownerReferences",
@@ -39,6 +41,7 @@ final class WorkloadReader implements PodReplacement.Workloads {
           "status.phase",
           "status.conditions.type",
           "status.conditions.status",
+          "status.conditions.message",
           "status.conditions.lastTransitionTime");
   private static final Fields SERVICE_FIELDS =
       Fields.of("spec.selector." + PodReplacement.HASH_LABEL);

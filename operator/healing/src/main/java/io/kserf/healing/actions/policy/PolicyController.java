@@ -8,6 +8,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.healing.actions.steps.NodeMarks;
 import io.kserf.healing.actions.steps.StepSequence;
 import io.kserf.healing.actions.traffic.PodReadiness;
@@ -421,7 +422,8 @@ public final class PolicyController {
       return !spec.steps().isEmpty();
     }
     var status = healing.getStatus();
-    return status.steps().stream().anyMatch(StepSequence::isToBeDone)
+    return status.steps().stream()
+            .anyMatch(step -> StepSequence.isToBeDone(step) || step.phase() == StepPhase.FAILED)
         || status.skippedPods().stream().anyMatch(SkipReason.NOT_URGENT::isReasonOf);
   }
 

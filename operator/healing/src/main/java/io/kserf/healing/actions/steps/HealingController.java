@@ -25,15 +25,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes one pass over a SerfHealing, with at most one attempt at a step. {@link StepSequence}
- * chooses the step, and this class makes it safe to run while other operators, policies and people
- * act too.
+ * Makes one pass over a SerfHealing, with at most one attempt at its current step. {@link
+ * StepSequence} chooses the step, and this class makes it safe to run while other operators,
+ * policies and people act too.
  *
  * <p>The start of a step is written to the status before the step is executed, so the next operator
  * continues from there. If the healing is deleted, its steps are undone.
@@ -170,7 +172,7 @@ public final class HealingController {
   private Duration advance() {
     var decision = sequence().decide(verdict);
     if (decision.attempt().isEmpty()) {
-      return followUp(conclude(decision));
+      return retry(followUp(conclude(decision)));
     }
     if (!mayAttempt()) {
       return SOON;
@@ -185,7 +187,7 @@ public final class HealingController {
     }
     var pause = conclude(make(attempt, verdict));
     boolean hasReplacedPods = healing.getSpec().steps().get(attempt.step()).replacePods() != null;
-    return hasReplacedPods ? pause : followUp(pause);
+    return retry(hasReplacedPods ? pause : followUp(pause));
   }
 
   private boolean mayAttempt() {
@@ -234,7 +236,11 @@ public final class HealingController {
     }
     var request = requestFor(step.getAsInt(), verdict);
     var outcome = send(Operation.FOLLOW_UP, request);
-    write(sequence().afterFollowUp(request.index(), outcome));
+    write(new StepResults(healing, request.index(), clock.instant()).afterFollowUp(outcome));
+    if (healing.getStatus().pendingReplacements().isEmpty()
+        != statusAtStart.pendingReplacements().isEmpty()) {
+      return SOON; // The next pass corrects the condition Ready.
+    }
 
     boolean isSettled =
         outcome instanceof StepOutcome.Completed(_, _, var pods)
@@ -245,6 +251,23 @@ public final class HealingController {
             FOLLOW_UP_PER_LOST_NODE.toMillis() * request.lostNodes().size());
     return Duration.ofMillis(
         Math.clamp(pause.toMillis(), FOLLOW_UP_WHILE_DETACHED.toMillis(), interval));
+  }
+
+  /** Tries a step again that has timed out, while the healing waits. */
+  private Duration retry(Duration pause) {
+    var step = sequence().stepToRetry(verdict);
+    if (step.isEmpty() || pause.compareTo(SOON) <= 0) {
+      return pause;
+    }
+    var untilRetry = sequence().untilRetry(step.get());
+    if (untilRetry.isPositive()) {
+      return Collections.min(List.of(pause, untilRetry));
+    }
+    if (mayAttempt()) {
+      var outcome = send(Operation.RETRY, requestFor(step.get(), verdict));
+      write(new StepResults(healing, step.get(), clock.instant()).afterRetry(outcome));
+    }
+    return SOON;
   }
 
   private Decision make(Attempt attempt, Verdict basis) {

@@ -15,10 +15,12 @@ import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.common.util.Durations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of the step {@code replacePods}, which replaces a pod as a rollout does. Pure.
@@ -42,6 +44,8 @@ public final class PodReplacement {
   public static final String HEALING_ANNOTATION = "kserf.io/detached-by";
 
   private static final Pattern HASH = Pattern.compile("[a-z0-9]{1,63}");
+
+  private static final int MAX_MESSAGE_LENGTH = 500;
 
   private PodReplacement() {}
 
@@ -68,8 +72,8 @@ public final class PodReplacement {
     /** The number of new pods that the ReplicaSet wants, and that do not work yet. */
     private int awaited;
 
-    /** The new pods of the ReplicaSet that are not ready. */
-    private final List<Pod> starting = new ArrayList<>();
+    /** The new pods of the ReplicaSet that do not work yet. */
+    private final List<Pod> pending = new ArrayList<>();
 
     public Replicas(ReplicaSet replicaSet, StepRequest request) {
       this.replicaSet = replicaSet;
@@ -91,9 +95,50 @@ public final class PodReplacement {
       }
       if ((works && isAvailable(pod)) || Pods.isOlderThan(pod, request.healing())) {
         awaited--;
-      } else if (!Pods.isReady(pod) && starting.size() < TenantLimits.PODS_PER_NODE) {
-        starting.add(pod);
+      } else if (pending.size() < TenantLimits.PODS_PER_NODE) {
+        pending.add(pod);
       }
+    }
+
+    /** Returns a sentence for each new pod that does not work, or one if there is no new pod. */
+    private List<String> describePending() {
+      if (!pending.isEmpty()) {
+        return pending.stream()
+            .map(pod -> "pod " + ResourceNames.pathOf(pod) + " " + obstacleOf(pod))
+            .toList();
+      }
+      var missing =
+          "ReplicaSet %s has not created a new pod yet".formatted(ResourceNames.pathOf(replicaSet));
+      if (replicaSet.getStatus() != null) {
+        for (var condition : replicaSet.getStatus().getConditions()) {
+          if ("ReplicaFailure".equals(condition.getType())) {
+            return List.of(missing + ": " + shorten(condition.getMessage()));
+          }
+        }
+      }
+      return List.of(missing);
+    }
+
+    private String obstacleOf(Pod pod) {
+      var node = pod.getSpec().getNodeName();
+      if (node != null) {
+        return request.lostNodes().contains(node)
+            ? "is bound to the lost node %s: check its tolerations and its affinity".formatted(node)
+            : "is not available yet on node " + node;
+      }
+      for (var condition : pod.getStatus().getConditions()) {
+        if ("PodScheduled".equals(condition.getType())) {
+          return "cannot be scheduled: " + shorten(condition.getMessage());
+        }
+      }
+      return "has not been scheduled yet";
+    }
+
+    private static String shorten(@Nullable String message) {
+      var text = Objects.toString(message, "");
+      return text.length() <= MAX_MESSAGE_LENGTH
+          ? text
+          : text.substring(0, MAX_MESSAGE_LENGTH) + "...";
     }
 
     /**
@@ -177,9 +222,31 @@ public final class PodReplacement {
   public static Optional<Pod> startingReplacementOf(
       Pod pod, List<Pod> detached, Workloads workloads) {
     var replicaSet = workloads.replicaSetOf(pod).orElseThrow();
-    return workloads.replicasOf(replicaSet).starting.stream()
+    return workloads.replicasOf(replicaSet).pending.stream()
+        .filter(it -> !Pods.isReady(it))
         .skip(rankOf(pod, detached, replicaSet))
         .findFirst();
+  }
+
+  /**
+   * Describes the replacements that do not work yet.
+   *
+   * @param justDetached the pods that were detached after {@code workloads} was read
+   */
+  public static List<String> describePending(
+      List<Pod> detached, Collection<Pod> justDetached, Workloads workloads) {
+    var sentences = new ArrayList<String>();
+    for (var pod : detached) {
+      if (!isReplaced(pod, detached, workloads)) {
+        sentences.addAll(
+            workloads.replicasOf(workloads.replicaSetOf(pod).orElseThrow()).describePending());
+      }
+    }
+    for (var pod : justDetached) {
+      sentences.add(
+          "the replacement of pod %s has just been requested".formatted(ResourceNames.pathOf(pod)));
+    }
+    return sentences;
   }
 
   private static int rankOf(Pod pod, List<Pod> detached, ReplicaSet replicaSet) {

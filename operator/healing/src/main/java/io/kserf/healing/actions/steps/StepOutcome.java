@@ -26,18 +26,19 @@ public sealed interface StepOutcome {
    * What a step has done with the pods of a node.
    *
    * @param detached the number of pods that may still have to be deleted or reattached
+   * @param pending a sentence for each replacement that does not work yet
    */
-  record PodReport(List<SkippedPods> skipped, int detached) {}
+  record PodReport(List<SkippedPods> skipped, int detached, List<String> pending) {}
 
   /**
-   * The attempt has failed, and is repeated until the step's timeout.
+   * The attempt has failed, and is repeated.
    *
    * @param detail the reason for the failure
    */
   record Retry(String detail) implements StepOutcome {}
 
   /**
-   * The step has started, and is checked again until its timeout.
+   * The step has started, and is checked again.
    *
    * @param detail what the step is waiting for
    */

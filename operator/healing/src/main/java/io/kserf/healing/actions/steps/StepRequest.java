@@ -41,6 +41,10 @@ public record StepRequest(
       new StepOutcome.Postponed(
           "the API server is slow, so the evidence is collected again before the step runs");
 
+  /** The outcome of an attempt that continues in the background. */
+  public static final StepOutcome UNANSWERED =
+      new StepOutcome.Running("a request has not been answered yet");
+
   public String node() {
     return healing.getSpec().node().name();
   }

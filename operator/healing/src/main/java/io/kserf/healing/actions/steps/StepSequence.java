@@ -6,7 +6,6 @@ import io.kserf.api.v1alpha1.healing.HealingRecovery;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
-import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepPhase;
@@ -44,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * The order of a SerfHealing's steps, and its status. Pure; an instance makes one decision.
  *
  * <ul>
- *   <li>Steps run one after another, each as soon as {@link Permissions} allows it. A step that has
- *       not finished at its timeout fails, and the next one starts.
+ *   <li>Steps run one after another, each as soon as {@link Permissions} allows it. {@link
+ *       StepResults} says when a step has failed, and whether it is tried again.
  *   <li>A fence has no timeout, and is due again in each absence. If a user takes it over, all
  *       later steps are skipped.
  *   <li>Steps are undone, the last first, once the node has been back for {@code
@@ -73,6 +72,8 @@ public final class StepSequence {
     UNDO,
     /** Executes {@code replacePods} again, because its pods and their replacements change. */
     FOLLOW_UP,
+    /** Executes a step that has timed out, without keeping later steps waiting. */
+    RETRY,
     /** Stops a step whose Node is gone. */
     CANCEL
   }
@@ -86,11 +87,16 @@ public final class StepSequence {
   record Decision(SerfHealingStatus status, Optional<Attempt> attempt, Duration nextIn) {}
 
   StepSequence(SerfHealing healing, Permissions permissions, Instant now) {
+    this(healing, healing.statusOrEmpty(), permissions, now);
+  }
+
+  private StepSequence(
+      SerfHealing healing, SerfHealingStatus previous, Permissions permissions, Instant now) {
     this.permissions = permissions;
     this.healing = healing;
     this.now = now;
     steps = healing.getSpec().steps();
-    var previous = healing.statusOrEmpty();
+
     progress =
         new ArrayList<>(
             previous.steps().isEmpty()
@@ -136,7 +142,8 @@ public final class StepSequence {
     var node = verdict.node();
     status.diagnosis(node.diagnosis());
     if (!verdict.unmarked().isEmpty()) {
-      setSkippedPods(verdict.unmarked().getFirst().action(), verdict.unmarked());
+      StepResults.setSkippedPods(
+          status, verdict.unmarked().getFirst().action(), verdict.unmarked());
     }
     var policy = verdict.policy().getSpec();
     if (permissions.permit(new Action.UndoForPolicy(policy)) instanceof Held held) {
@@ -184,6 +191,12 @@ public final class StepSequence {
           .setNotReady(
               Problem.permanent(
                   "StepsFailed", "step %s has failed: %s".formatted(step.name(), step.message())));
+    }
+    if (!status.pendingReplacements().isEmpty()) {
+      return conditions()
+          .setNotReady(
+              Problem.temporary(
+                  "ReplacementPending", String.join("; ", status.pendingReplacements())));
     }
     return conditions()
         .setReady(
@@ -263,7 +276,7 @@ public final class StepSequence {
 
   /** Detached pods survive their Node if its kubelet registers it again. */
   private Decision cancelOrFinish() {
-    var running = first(StepSequence::isUnderWay);
+    var running = first(step -> isUnderWay(step) || step.retryTime() != null);
     var next = running.isPresent() ? running : stepWithDetachedPods();
     return next.isPresent()
         ? undo(Operation.CANCEL, next.getAsInt())
@@ -301,26 +314,16 @@ public final class StepSequence {
         .anyMatch(i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED);
   }
 
-  /**
-   * Returns the status with the result of a follow-up, which may complete a step that has failed.
-   */
-  SerfHealingStatus afterFollowUp(int index, StepOutcome outcome) {
-    var step = progress.get(index);
-    if (outcome instanceof StepOutcome.Completed(_, var detail, var pods) && pods.isPresent()) {
-      setSkippedPods(step.name(), pods.get().skipped());
-      progress.set(index, step.afterAttempt(StepPhase.DONE, detail));
-    } else if (outcome instanceof StepOutcome.Retry) {
-      progress.set(index, step.afterAttempt(step.phase(), outcome.detail()));
-    }
-    return status.blockedBy(healing.statusOrEmpty().blockedBy()).steps(progress).build();
+  /** Returns the failed step that is tried again next, among those that could start now. */
+  Optional<Integer> stepToRetry(Verdict verdict) {
+    return IntStream.range(0, steps.size())
+        .filter(i -> progress.get(i).retryTime() != null && downFor(i, verdict).isPresent())
+        .boxed()
+        .min(Comparator.comparing(this::untilRetry));
   }
 
-  private void setSkippedPods(String action, List<SkippedPods> pods) {
-    var all = new ArrayList<>(status.skippedPods());
-    all.removeIf(entry -> entry.action().equals(action));
-    all.addAll(pods);
-    all.sort(Comparator.comparing(SkippedPods::action));
-    status.skippedPods(all);
+  Duration untilRetry(int index) {
+    return Duration.between(now, Objects.requireNonNull(progress.get(index).retryTime()));
   }
 
   private Decision undo(Operation operation, int index) {
@@ -328,7 +331,8 @@ public final class StepSequence {
     if (step.phase() != StepPhase.REVERTING) {
       progress.set(
           index,
-          new StepStatus(step.name(), StepPhase.REVERTING, null, step.startTime(), now, false));
+          new StepStatus(
+              step.name(), StepPhase.REVERTING, null, step.startTime(), now, null, false));
     }
     return act(operation, index);
   }
@@ -339,33 +343,13 @@ public final class StepSequence {
    */
   Decision after(Attempt attempt, StepOutcome outcome) {
     int index = attempt.step();
-    var step = progress.get(index);
-    var elapsed = Duration.between(Objects.requireNonNull(step.operationStartTime()), now);
-    var timeout = Durations.parse(steps.get(index).timeout());
-    var detail = outcome.detail();
-    if (outcome instanceof StepOutcome.Completed(_, _, var pods) && pods.isPresent()) {
-      setSkippedPods(step.name(), pods.get().skipped());
-    }
-    var state =
-        outcome instanceof StepOutcome.Completed completed ? completed.state() : step.phase();
-    if (state == step.phase()
-        && !(outcome instanceof StepOutcome.Postponed)
-        && steps.get(index).fence() == null
-        && elapsed.compareTo(timeout) >= 0) {
-      state = state == StepPhase.REVERTING ? StepPhase.REVERTED : StepPhase.FAILED;
-      detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
-    }
-
-    progress.set(index, step.afterAttempt(state, detail));
-    long pause = outcome.pauseAfter(elapsed).toMillis();
-    var untilTimeout = timeout.minus(elapsed);
+    var results = new StepResults(healing, index, now);
+    var next = new StepSequence(healing, results.afterAttempt(outcome), permissions, now);
+    boolean hasEnded = next.progress.get(index).phase() != progress.get(index).phase();
     return new Decision(
-        act(attempt.operation(), index).status(),
+        next.act(attempt.operation(), index).status(),
         Optional.empty(),
-        state != step.phase()
-            ? AT_ONCE
-            : Duration.ofMillis(
-                untilTimeout.isPositive() ? Math.min(pause, untilTimeout.toMillis() + 1) : pause));
+        hasEnded ? AT_ONCE : results.pauseAfter(outcome));
   }
 
   /** Withdraws the start of the first step, because another control plane node is being healed. */
@@ -387,7 +371,8 @@ public final class StepSequence {
   }
 
   private Decision skip(int index, StepPhase state, @Nullable String why) {
-    progress.set(index, new StepStatus(steps.get(index).title(), state, why, now, null, false));
+    progress.set(
+        index, new StepStatus(steps.get(index).title(), state, why, now, null, null, false));
     return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 

@@ -2,8 +2,6 @@ package io.kserf.healing.actions.traffic;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointHints;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +16,20 @@ import org.jspecify.annotations.Nullable;
  * Finds the pods on lost nodes that no pod on another node can stand in for. Pure.
  *
  * <p>While such a pod stays in its Service, requests wait and succeed if the node is back in time.
- * Without the pod, kube-proxy refuses or drops them, so taking it out can only do harm.
+ * Without the pod, kube-proxy refuses or drops them, so taking it out can only do harm. The rules
+ * follow kube-proxy:
+ *
+ * <ul>
+ *   <li>Hints for zones and nodes make no difference. If no ready endpoint has a hint for a client,
+ *       any endpoint is used.
+ *   <li>With {@code internalTrafficPolicy: Local}, the clients on a node have only that node's
+ *       pods.
+ *   <li>With {@code externalTrafficPolicy: Local}, clients in the cluster use all pods. Only
+ *       requests that arrive at a node from outside need that node's pods, and a silent node
+ *       receives none.
+ *   <li>A terminating pod gets requests if no pod is ready, but it does not count, because it is
+ *       about to exit.
+ * </ul>
  */
 public final class LastEndpoints {
   public static final String SERVICE_LABEL = "kubernetes.io/service-name";
@@ -31,20 +42,18 @@ public final class LastEndpoints {
    * The requests of one Service that the same endpoints answer.
    *
    * @param port the name of the Service's port
-   * @param zone the zone of the clients; null for clients in any zone
-   * @param node the node of the clients; null for clients on any node
    */
-  private record Route(
-      String addressType, @Nullable String port, @Nullable String zone, @Nullable String node) {}
+  private record Route(String addressType, @Nullable String port) {}
 
   /**
    * Returns the UIDs of these pods, whether or not they are ready now.
    *
    * @param services the Services of one namespace
    * @param slices the EndpointSlices of the same namespace
+   * @param isBack whether requests from outside reach the node whose pods are judged
    */
   public static Set<String> of(
-      List<Service> services, List<EndpointSlice> slices, Set<String> lostNodes) {
+      List<Service> services, List<EndpointSlice> slices, Set<String> lostNodes, boolean isBack) {
     var slicesByService = slices.stream().collect(Collectors.groupingBy(LastEndpoints::serviceOf));
     return services.stream()
         .filter(service -> !ignoresReadiness(service))
@@ -53,27 +62,19 @@ public final class LastEndpoints {
                 of(
                     service,
                     slicesByService.getOrDefault(service.getMetadata().getName(), List.of()),
-                    lostNodes))
+                    lostNodes,
+                    isBack))
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private static Stream<String> of(Service service, List<EndpointSlice> slices, Set<String> lost) {
-    var hints =
-        slices.stream()
-            .flatMap(slice -> endpointsOf(slice).stream())
-            .flatMap(endpoint -> Stream.ofNullable(endpoint.getHints()))
-            .toList();
-    boolean isByZone = hints.stream().anyMatch(hint -> !hint.getForZones().isEmpty());
-    boolean isByNode =
-        LOCAL.equals(service.getSpec().getInternalTrafficPolicy())
-            || LOCAL.equals(service.getSpec().getExternalTrafficPolicy())
-            || hints.stream().anyMatch(hint -> !hint.getForNodes().isEmpty());
+  private static Stream<String> of(
+      Service service, List<EndpointSlice> slices, Set<String> lost, boolean isBack) {
     record LostPod(String uid, List<Route> routes) {}
     var lostPods = new ArrayList<LostPod>();
     var served = new HashSet<Route>();
     for (var slice : slices) {
       for (var endpoint : endpointsOf(slice)) {
-        var routes = routes(slice, endpoint, isByZone, isByNode);
+        var routes = routesOf(slice);
         if (endpoint.getNodeName() == null || !lost.contains(endpoint.getNodeName())) {
           served.addAll(isReady(endpoint) ? routes : List.of());
         } else if (podOf(endpoint) instanceof String uid) {
@@ -81,32 +82,26 @@ public final class LastEndpoints {
         }
       }
     }
-    return lostPods.stream().filter(pod -> !served.containsAll(pod.routes())).map(LostPod::uid);
+    return lostPods.stream()
+        .filter(pod -> needsLocalPods(service, isBack) || !served.containsAll(pod.routes()))
+        .map(LostPod::uid);
   }
 
-  private static List<Route> routes(
-      EndpointSlice slice, Endpoint endpoint, boolean isByZone, boolean isByNode) {
-    var ports = Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of());
-    var routes = new ArrayList<Route>();
-    // A headless Service may have no ports, and still gives its clients addresses.
-    for (var port : ports.isEmpty() ? List.of(new EndpointPort()) : ports) {
-      var type = slice.getAddressType();
-      routes.add(new Route(type, port.getName(), null, null));
-      if (isByZone) {
-        zonesOf(endpoint).forEach(zone -> routes.add(new Route(type, port.getName(), zone, null)));
-      }
-      if (isByNode) {
-        routes.add(new Route(type, port.getName(), null, endpoint.getNodeName()));
-      }
+  /** kube-proxy ignores a headless Service, and so its traffic policy. */
+  private static boolean needsLocalPods(Service service, boolean isBack) {
+    var spec = service.getSpec();
+    return (LOCAL.equals(spec.getInternalTrafficPolicy()) && !"None".equals(spec.getClusterIP()))
+        || (LOCAL.equals(spec.getExternalTrafficPolicy()) && isBack);
+  }
+
+  /** A headless Service may have no ports, and still gives its clients addresses. */
+  private static List<Route> routesOf(EndpointSlice slice) {
+    if (slice.getPorts() == null || slice.getPorts().isEmpty()) {
+      return List.of(new Route(slice.getAddressType(), null));
     }
-    return routes;
-  }
-
-  /** Kubernetes removes the hints of an endpoint that is not ready, so its own zone is used. */
-  private static Stream<String> zonesOf(Endpoint endpoint) {
-    return endpoint.getHints() instanceof EndpointHints hints && !hints.getForZones().isEmpty()
-        ? hints.getForZones().stream().map(zone -> zone.getName())
-        : Stream.ofNullable(endpoint.getZone());
+    return slice.getPorts().stream()
+        .map(port -> new Route(slice.getAddressType(), port.getName()))
+        .toList();
   }
 
   /** Whether the endpoints of the Service stay ready, whatever happens to their pods. */

@@ -68,7 +68,12 @@ public record PodChanges(List<Pod> toMark, List<Pod> toRelease, List<SkippedPods
     }
     var lastEndpoints = new HashSet<String>();
     for (var namespace : namespaces.values()) {
-      lastEndpoints.addAll(LastEndpoints.of(namespace.services(), namespace.slices(), lostNodes));
+      lastEndpoints.addAll(
+          LastEndpoints.of(
+              namespace.services(),
+              namespace.slices(),
+              lostNodes,
+              scope == Scope.SPARE_WHILE_BACK));
     }
     var toMark = new ArrayList<Pod>();
     var toRelease = new ArrayList<Pod>();
@@ -80,7 +85,7 @@ public record PodChanges(List<Pod> toMark, List<Pod> toRelease, List<SkippedPods
         if (scope != Scope.ALL && isReadyButMarked(pod)) {
           toRelease.add(pod);
         }
-      } else if (scope == Scope.ALL || (scope == Scope.SPARE && Pods.isReady(pod))) {
+      } else if (scope == Scope.ALL || (scope != Scope.STILL_SPARE && Pods.isReady(pod))) {
         toMark.add(pod);
       }
     }

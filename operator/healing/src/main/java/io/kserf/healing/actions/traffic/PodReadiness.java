@@ -71,6 +71,8 @@ public final class PodReadiness {
     /** Like {@link #SPARE}, but no further pod is marked. */
     STILL_SPARE,
     SPARE,
+    /** Like {@link #SPARE}, for a flapping node that is back and may get requests from outside. */
+    SPARE_WHILE_BACK,
     ALL
   }
 
@@ -204,7 +206,7 @@ public final class PodReadiness {
     } else if (permissions.allows(new Action.MarkOtherPods(policy, node))) {
       write(node, state, Scope.ALL, lost);
     } else if (!isWrittenOffByKubernetes(node) && (state.written != Scope.ALL || isBack)) {
-      write(node, state, Scope.SPARE, lost);
+      write(node, state, isBack ? Scope.SPARE_WHILE_BACK : Scope.SPARE, lost);
     }
   }
 
@@ -219,7 +221,7 @@ public final class PodReadiness {
   }
 
   private static boolean hasOnlySpareMarks(State state) {
-    return state.written == Scope.SPARE || state.written == Scope.STILL_SPARE;
+    return state.written != Scope.NONE && state.written != Scope.ALL;
   }
 
   /** Starts a write, unless this scope has been written and no repetition is due. */

@@ -272,7 +272,8 @@ final class PolicyWorld
     if (request.isNodeBack()) {
       returningPods.add(request.node());
     }
-    boolean executes = operation == StepSequence.Operation.EXECUTE;
+    boolean executes =
+        operation == StepSequence.Operation.EXECUTE || operation == StepSequence.Operation.RETRY;
     if (executes && request.isOutdated()) {
       return StepRequest.OUTDATED;
     }

@@ -62,7 +62,8 @@ class NodeMarksTest {
   @Test
   void anUndoneStepDoesNotBringBackASharedTaintThatAUserHasRemoved() {
     var marks = undo(withoutTaints(NONE.execute(first).marks().execute(second).marks()), first);
-    var undone = new StepStatus(first.step().title(), StepPhase.REVERTED, null, NOW, NOW, true);
+    var undone =
+        new StepStatus(first.step().title(), StepPhase.REVERTED, null, NOW, NOW, null, true);
     first
         .healing()
         .setStatus(

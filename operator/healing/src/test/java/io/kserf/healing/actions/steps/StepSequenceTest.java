@@ -243,7 +243,7 @@ class StepSequenceTest {
   }
 
   @Test
-  void aStepThatKeepsFailingIsGivenUpAtItsTimeoutAndTheNextStarts() {
+  void aStepThatKeepsFailingHasFailedAtItsTimeoutAndTheNextStarts() {
     use("steps: [{cordon: {}, timeout: 10s}, {event: {name: lost}}]");
     outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("refused")));
     run(downSince(START));

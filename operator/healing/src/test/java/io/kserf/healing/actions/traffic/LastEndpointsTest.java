@@ -7,12 +7,13 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each pod has the name of its node as its UID. The nodes a1 and a2 are lost. */
 class LastEndpointsTest {
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
+
+  private boolean isBack;
 
   private static String on(String node, String... fields) {
     return "{nodeName: %1$s, zone: %2$s, targetRef: {uid: %1$s}, %3$s}"
@@ -35,9 +36,9 @@ class LastEndpointsTest {
         EndpointSlice.class);
   }
 
-  private static Set<String> last(String spec, EndpointSlice... slices) {
+  private Set<String> last(String spec, EndpointSlice... slices) {
     var service = YAML.unmarshal("metadata: {name: web}\nspec: " + spec, Service.class);
-    return LastEndpoints.of(List.of(service), List.of(slices), Set.of("a1", "a2"));
+    return LastEndpoints.of(List.of(service), List.of(slices), Set.of("a1", "a2"), isBack);
   }
 
   @Test
@@ -57,23 +58,33 @@ class LastEndpointsTest {
   }
 
   @Test
-  void ifTrafficIsRoutedByNodeEveryPodOfALostNodeIsLast() {
-    assertThat(Stream.of("{internalTrafficPolicy: Local}", "{externalTrafficPolicy: Local}"))
-        .allSatisfy(
-            spec ->
-                assertThat(last(spec, slice("http", on("a1"), on("b1")))).containsExactly("a1"));
-    assertThat(last("{}", slice("http", on("a1"), on("b1", "hints: {forNodes: [{name: b1}]}"))))
-        .containsExactly("a1");
+  void theClientsOnALostNodeKeepItsPodIfTheyCanUseNoOther() {
+    var pods = slice("http", on("a1"), on("b1"));
+
+    assertThat(last("{internalTrafficPolicy: Local}", pods)).containsExactly("a1");
+    assertThat(last("{internalTrafficPolicy: Local, clusterIP: None}", pods)).isEmpty();
   }
 
   @Test
-  void ifTrafficIsRoutedByZoneEachZoneKeepsAPod() {
-    var otherZone = on("b1", forZone("b"));
+  void anIngressPodIsLastOnlyWhileRequestsFromOutsideReachItsNode() {
+    var pods = slice("http", on("a1"), on("b1"));
+    assertThat(last("{externalTrafficPolicy: Local}", pods)).isEmpty();
 
-    assertThat(last("{}", slice("http", on("a1", forZone("a")), otherZone))).containsExactly("a1");
-    assertThat(last("{}", slice("http", on("a1", "conditions: {ready: false}"), otherZone)))
-        .containsExactly("a1");
-    assertThat(last("{}", slice("http", on("a1", forZone("a")), on("a3", forZone("a")), otherZone)))
+    isBack = true;
+    assertThat(last("{externalTrafficPolicy: Local}", pods)).containsExactly("a1");
+    assertThat(last("{}", pods)).isEmpty();
+  }
+
+  @Test
+  void theOnlyPodWithAHintForAZoneOrANodeIsSpare() {
+    assertThat(last("{}", slice("http", on("a1", forZone("a")), on("b1", forZone("b"))))).isEmpty();
+    assertThat(
+            last(
+                "{}",
+                slice(
+                    "http",
+                    on("a1", "hints: {forNodes: [{name: a1}]}"),
+                    on("b1", "hints: {forNodes: [{name: b1}]}"))))
         .isEmpty();
   }
 

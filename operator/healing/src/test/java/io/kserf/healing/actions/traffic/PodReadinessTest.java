@@ -177,7 +177,7 @@ class PodReadinessTest {
     observeAndFinish(NodeHealthBuilder.builder(answering).isFlapping(true).build());
     observeAndFinish(NodeHealthBuilder.builder(Healings.alive("n1", now)).isFlapping(true).build());
 
-    assertThat(writes).containsExactly(Scope.ALL, Scope.NONE, Scope.SPARE);
+    assertThat(writes).containsExactly(Scope.ALL, Scope.NONE, Scope.SPARE_WHILE_BACK);
   }
 
   @Test
