@@ -76,7 +76,7 @@ healing:
   # Whether SerfHealingPolicies may act. Grants the operator permissions to change nodes, evict pods, create Jobs and delete Machines.
   enabled: false
   policy:
-    # The sample to create as a first SerfHealingPolicy for the SerfCluster `cluster.name`: `serfhealingpolicy`, `gray-failures`, or `failover`, which needs a Secret for each BMC. As with `cluster.create`, upgrades do not change it, and you must delete it before you uninstall the release.
+    # The sample to create as a first SerfHealingPolicy for the SerfCluster `cluster.name`: `serfhealingpolicy`, `gray-failures`, `failover` or `combined`. The last two need a Secret for each BMC. As with `cluster.create`, upgrades do not change it, and you must delete it before you uninstall the release.
     sample: ""
     # Changes to the sample's spec, such as `mode: Enforce`. The samples are in mode Observe.
     spec: {}

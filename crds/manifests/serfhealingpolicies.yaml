@@ -164,6 +164,7 @@ spec:
                 default:
                   enabled: false
                   hungKubelet: "Degraded"
+                  nodeConditions: []
                   steps: []
                 description: "The detection and healing of nodes that work only in\
                   \ part."
@@ -186,6 +187,36 @@ spec:
                     - "Degraded"
                     - "NodeDown"
                     type: "string"
+                  nodeConditions:
+                    default: []
+                    description: "The node conditions that make a node degraded, such\
+                      \ as those of node-problem-detector. A node whose kubelet reports\
+                      \ that it is not Ready is degraded without an entry."
+                    items:
+                      properties:
+                        status:
+                          description: "The status that shows the fault, in quotes.\
+                            \ Default: True."
+                          enum:
+                          - "False"
+                          - "True"
+                          - "Unknown"
+                          type: "string"
+                        type:
+                          description: "The type of the condition, such as KernelDeadlock."
+                          maxLength: 316
+                          minLength: 1
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "nodeConditions cannot name Ready, which always\
+                              \ counts, or the conditions that Kserf sets itself"
+                            rule: "!(self in ['Ready', 'SerfReachable', 'SerfDegraded'])"
+                      required:
+                      - "type"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
                   steps:
                     default: []
                     description: "The steps for a degraded node, like spec.steps without\
@@ -242,7 +273,7 @@ spec:
                           description: "Evicts the node's pods, as kubectl drain does:\
                             \ within their PodDisruptionBudgets, and only if they\
                             \ consent. If a budget forbids an eviction, the operator\
-                            \ tries again until the timeout."
+                            \ tries again."
                           properties:
                             deleteEmptyDirData:
                               description: "Whether the step also applies to pods\
@@ -347,11 +378,13 @@ spec:
                               - "PreferNoSchedule"
                               type: "string"
                             key:
-                              description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
+                              description: "The taint's key. The Cluster Autoscaler\
+                                \ copies a taint to its templates for new nodes, unless\
+                                \ the key has the default's prefix. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                               maxLength: 253
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "taint.key takes a name such as status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable;\
+                              - message: "taint.key takes a name such as example.com/lost;\
                                   \ those of node.kubernetes.io/ are Kubernetes' own"
                                 rule: "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                                   \ && !self.startsWith('node.kubernetes.io/')"
@@ -365,11 +398,12 @@ spec:
                                 rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
                           type: "object"
                         timeout:
-                          description: "How long the operator tries the step. After\
-                            \ that the step has failed, and the next one starts. A\
-                            \ fence has no time limit: its timeout applies to each\
-                            \ Job or webhook, and to the effect of a request to a\
-                            \ BMC. Default: 2m."
+                          description: "How long later steps wait for this step. After\
+                            \ that the step has failed, but is still tried again while\
+                            \ the node is down, except for a Job that has run. A fence\
+                            \ has no time limit: its timeout applies to each Job or\
+                            \ webhook, and to the effect of a request to a BMC. Default:\
+                            \ 2m."
                           maxLength: 18
                           type: "string"
                           x-kubernetes-validations:
@@ -502,9 +536,10 @@ spec:
                     description: "How many of the selected nodes may be unhealthy\
                       \ at once: a number, or a percentage of them, rounded up. A\
                       \ node is unhealthy if it is unreachable, may be down, or is\
-                      \ being healed. A node on which only the agent has crashed does\
-                      \ not count. Above the limit there is a storm: no healing starts\
-                      \ or continues. Default: 20%."
+                      \ being healed. A node does not count if only its agent has\
+                      \ crashed, or if it is paused, under maintenance or being removed.\
+                      \ Above the limit there is a storm: no healing starts or continues.\
+                      \ Default: 20%."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "limits.maxUnhealthy takes a number from 1, or a percentage\
@@ -677,8 +712,7 @@ spec:
                     evict:
                       description: "Evicts the node's pods, as kubectl drain does:\
                         \ within their PodDisruptionBudgets, and only if they consent.\
-                        \ If a budget forbids an eviction, the operator tries again\
-                        \ until the timeout."
+                        \ If a budget forbids an eviction, the operator tries again."
                       properties:
                         deleteEmptyDirData:
                           description: "Whether the step also applies to pods with\
@@ -1103,11 +1137,13 @@ spec:
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
+                          description: "The taint's key. The Cluster Autoscaler copies\
+                            \ a taint to its templates for new nodes, unless the key\
+                            \ has the default's prefix. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                           maxLength: 253
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "taint.key takes a name such as status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable;\
+                          - message: "taint.key takes a name such as example.com/lost;\
                               \ those of node.kubernetes.io/ are Kubernetes' own"
                             rule: "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                               \ && !self.startsWith('node.kubernetes.io/')"
@@ -1121,9 +1157,10 @@ spec:
                             rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
                       type: "object"
                     timeout:
-                      description: "How long the operator tries the step. After that\
-                        \ the step has failed, and the next one starts. A fence has\
-                        \ no time limit: its timeout applies to each Job or webhook,\
+                      description: "How long later steps wait for this step. After\
+                        \ that the step has failed, but is still tried again while\
+                        \ the node is down, except for a Job that has run. A fence\
+                        \ has no time limit: its timeout applies to each Job or webhook,\
                         \ and to the effect of a request to a BMC. Default: 2m."
                       maxLength: 18
                       type: "string"

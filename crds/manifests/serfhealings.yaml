@@ -70,6 +70,11 @@ spec:
                     maxLength: 18
                     type: "string"
                 type: "object"
+              cause:
+                description: "Why the node was degraded, as in the reason of its condition\
+                  \ SerfDegraded. The cause decides which evidence ends the healing."
+                maxLength: 64
+                type: "string"
               clusterRef:
                 description: "The SerfCluster of the policy. Jobs, Secrets and SerfEvents\
                   \ of the steps are in its namespace."
@@ -117,10 +122,6 @@ spec:
                 maxLength: 64
                 pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
-              kubeletHung:
-                description: "Whether the node was degraded because its kubelet hung.\
-                  \ Its recovery then needs no answer from its canary."
-                type: "boolean"
               lastHeartbeatTime:
                 description: "When the operator last saw the node's kubelet renew\
                   \ its Lease, by the same clock as failureTime. Not set if the operator\
@@ -222,8 +223,7 @@ spec:
                     evict:
                       description: "Evicts the node's pods, as kubectl drain does:\
                         \ within their PodDisruptionBudgets, and only if they consent.\
-                        \ If a budget forbids an eviction, the operator tries again\
-                        \ until the timeout."
+                        \ If a budget forbids an eviction, the operator tries again."
                       properties:
                         deleteEmptyDirData:
                           description: "Whether the step also applies to pods with\
@@ -586,7 +586,9 @@ spec:
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
+                          description: "The taint's key. The Cluster Autoscaler copies\
+                            \ a taint to its templates for new nodes, unless the key\
+                            \ has the default's prefix. Default: status-taint.cluster-autoscaler.kubernetes.io/kserf-unreachable."
                           maxLength: 253
                           type: "string"
                         value:
@@ -595,9 +597,10 @@ spec:
                           type: "string"
                       type: "object"
                     timeout:
-                      description: "How long the operator tries the step. After that\
-                        \ the step has failed, and the next one starts. A fence has\
-                        \ no time limit: its timeout applies to each Job or webhook,\
+                      description: "How long later steps wait for this step. After\
+                        \ that the step has failed, but is still tried again while\
+                        \ the node is down, except for a Job that has run. A fence\
+                        \ has no time limit: its timeout applies to each Job or webhook,\
                         \ and to the effect of a request to a BMC. Default: 2m."
                       maxLength: 18
                       type: "string"
@@ -677,10 +680,11 @@ spec:
                 pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
               conditions:
-                description: "Ready: all steps have succeeded, or the healing has\
-                  \ ended. Otherwise the message says what the healing waits for.\
-                  \ Reconciling: the operator is still working or waiting. Stalled:\
-                  \ the operator cannot finish until you change something."
+                description: "Ready: all steps have succeeded and their replacement\
+                  \ pods work, or the healing has ended. Otherwise the message says\
+                  \ what the healing waits for. Reconciling: the operator is still\
+                  \ working or waiting. Stalled: the operator cannot finish until\
+                  \ you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -757,6 +761,14 @@ spec:
                 - "Recovered"
                 - "Released"
                 type: "string"
+              pendingReplacements:
+                description: "Up to three of the replacements that do not work yet,\
+                  \ each as a sentence with the pod and the reason."
+                items:
+                  type: "string"
+                maxItems: 3
+                type: "array"
+                x-kubernetes-list-type: "atomic"
               skippedPods:
                 description: "The node's pods that an action has left alone, counted\
                   \ by reason, as of the action's latest decision."
@@ -821,6 +833,12 @@ spec:
                       - "Reverted"
                       - "Reverting"
                       - "Running"
+                      type: "string"
+                    retryTime:
+                      description: "When a step that has failed is tried again, if\
+                        \ the node is still down."
+                      format: "date-time"
+                      pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                       type: "string"
                     startTime:
                       description: "When the step started."

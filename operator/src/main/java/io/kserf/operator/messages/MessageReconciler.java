@@ -90,7 +90,9 @@ abstract class MessageReconciler<
       abandonIfInTheWay(message);
       sender.advance(message);
     }
-    return nextCheckOf(message);
+    var next = nextCheckOf(message);
+var untilDeadline = Duration.between(clock.instant(), MessageSender.deadlineOf(message));
+return untilDeadline.isPositive() && untilDeadline.compareTo(next) < 0 ? untilDeadline : next;
   }
 
   private void abandonIfInTheWay(P message) {
