@@ -66,12 +66,13 @@ spec:
           annotations:
             summary: "The operator fails to process resources of kind {{ $labels.kind }}"
         - alert: KserfHealingHeld
-          expr: sum by (reason) (increase(serf_operator_healing_total{result="held"}[15m])) > 0
+          expr: sum by (reason) (increase(serf_operator_healing_total{result="held", reason!="Exempt"}[15m])) > 0
           labels: {severity: warning}
           annotations:
             summary: "A lost node is not healed: {{ $labels.reason }}"
         - alert: KserfGrayFailure
           expr: max by (node, reason, message) (serf_operator_gray_failure) > 0
+          for: 30s
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.message }}"

@@ -91,8 +91,8 @@ abstract class MessageReconciler<
       sender.advance(message);
     }
     var next = nextCheckOf(message);
-var untilDeadline = Duration.between(clock.instant(), MessageSender.deadlineOf(message));
-return untilDeadline.isPositive() && untilDeadline.compareTo(next) < 0 ? untilDeadline : next;
+    var untilDeadline = Duration.between(clock.instant(), MessageSender.deadlineOf(message));
+    return untilDeadline.isPositive() && untilDeadline.compareTo(next) < 0 ? untilDeadline : next;
   }
 
   private void abandonIfInTheWay(P message) {

@@ -22,7 +22,7 @@ public record HealingLimits(
     @JsonPropertyDescription(
             "How many of the selected nodes may be unhealthy at once: a number, or a"
                 + " percentage of them, rounded up. A node is unhealthy if it is unreachable, may be down,"
-                + " or is being healed. A node does not count if only its agent has crashed, or if it is paused, under maintenance or being removed. Above the limit"
+                + " or is being healed. A node does not count if only its agent has crashed, or if it is paused, under maintenance or being removed. A node that others have cordoned counts only against other cordoned nodes. Above the limit"
                 + " there is a storm: no healing starts or continues. Default: 20%.")
         @Default("20%")
         @ValidationRule(

@@ -33,10 +33,9 @@ public record SerfHealingStatus(
             "The node's pods that an action has left alone, counted by reason, as of the action's latest decision.")
         @Size(max = 64)
         List<SkippedPods> skippedPods,
-    @JsonPropertyDescription(
-            "Up to three of the replacements that do not work yet, each as a sentence with the pod and the reason.")
+    @JsonPropertyDescription("The ReplicaSets whose replacement pods do not work yet.")
         @Size(max = SerfHealingStatus.MAX_PENDING_REPLACEMENTS)
-        List<String> pendingReplacements,
+        List<PendingReplacement> pendingReplacements,
     @JsonPropertyDescription(
             "How the healing ended. Recovered: the node came back, and all steps are undone. NodeGone: the Node was deleted or replaced. Released: the policy no longer covers the node, and all steps are undone.")
         @Nullable HealingOutcome outcome,
@@ -48,7 +47,7 @@ public record SerfHealingStatus(
         List<Condition> conditions)
     implements HasConditions {
 
-  public static final int MAX_PENDING_REPLACEMENTS = 3;
+  public static final int MAX_PENDING_REPLACEMENTS = 32;
 
   public SerfHealingStatus {
     steps = ImmutableCopies.of(steps);
@@ -60,6 +59,16 @@ public record SerfHealingStatus(
   public static SerfHealingStatus empty() {
     return SerfHealingStatusBuilder.builder().build();
   }
+
+  /** A ReplicaSet that lacks a working replacement for a pod of the node. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record PendingReplacement(
+      @JsonPropertyDescription("The namespace of the ReplicaSet.") @Required String namespace,
+      @JsonPropertyDescription("The name of the ReplicaSet.") @Required String replicaSet,
+      @JsonPropertyDescription(
+              "The new pod and what keeps it from working, such as the scheduler's reason.")
+          @Required
+          String message) {}
 
   /** The pods that one action has left alone for one reason. */
   @JsonIgnoreProperties(ignoreUnknown = true)

@@ -6,7 +6,6 @@ import io.kserf.healing.evidence.GrayFailure;
 import io.kserf.healing.evidence.ReportedCondition;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.operator.common.resources.ClusterNode;
-import io.kserf.operator.common.util.Enums;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -59,17 +58,22 @@ final class GrayDiagnosis {
   private static Optional<GrayFailure> reportedFault(
       Evidence node, GrayFailures settings, Instant now) {
     boolean isAlive = agentWorks(node) || node.keepsRenewingSince(node.memberSince(), now);
-    if (!isAlive || ClusterNode.isUnheardOf(node.node()) || isStartingOrStopping(node)) {
+    if (!isAlive || ClusterNode.isUnheardOf(node.node())) {
       return Optional.empty();
     }
-    if (!node.isReady()) {
+    // A fault that was found before, possibly by another operator, is never taken for routine.
+    boolean isKnown =
+        node.healedFor().isPresent()
+            || !ReportedCondition.of(node.node(), ReportedCondition.DEGRADED).isAbsent();
+    if (!node.isReady() && (isKnown || !isExpectedToBeNotReady(node))) {
       var message = "the kubelet of %s is running, but reports that the node is not Ready";
       return Optional.of(
           GrayFailure.of(GrayFailure.Kind.NOT_READY, message.formatted(node.name())));
     }
     for (var unhealthy : settings.nodeConditions()) {
       var condition = ReportedCondition.of(node.node(), unhealthy.type());
-      if (condition.status().equals(Enums.nameOf(unhealthy.status()))) {
+      if (condition.matches(unhealthy)
+          && (isKnown || !node.startupConditions().contains(condition.type()))) {
         var message =
             "%s has the condition %s=%s"
                 .formatted(node.name(), condition.type(), condition.status());
@@ -79,17 +83,12 @@ final class GrayDiagnosis {
     return Optional.empty();
   }
 
-  /**
-   * Every node is not Ready at these times. A fault that was found earlier, possibly by another
-   * operator, still counts.
-   */
-  private static boolean isStartingOrStopping(Evidence node) {
-    boolean isKnownFault =
-        node.healedFor().isPresent()
-            || !ReportedCondition.of(node.node(), ReportedCondition.DEGRADED).isAbsent();
-    return !isKnownFault
-        && (node.isStarting()
-            || ReportedCondition.of(node.node(), "Ready").message().contains(SHUTTING_DOWN));
+  /** Whether the node is starting, is shutting down, or is cordoned, as for an upgrade. */
+  private static boolean isExpectedToBeNotReady(Evidence node) {
+    var ready = ReportedCondition.of(node.node(), "Ready");
+    return node.startupConditions().contains(ready.type())
+        || ready.message().contains(SHUTTING_DOWN)
+        || Boolean.TRUE.equals(node.node().getSpec().getUnschedulable());
   }
 
   private static boolean agentWorks(Evidence node) {

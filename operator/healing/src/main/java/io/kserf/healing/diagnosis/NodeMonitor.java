@@ -89,7 +89,8 @@ public final class NodeMonitor {
         && evidence.agentAnswers()
         && !health.isFlapping()
         && health.grayFailure().isEmpty()
-        && evidence.isReady();
+        && evidence.isReady()
+        && evidence.startupConditions().isEmpty();
   }
 
   private void logHealth(NodeHealth node) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The evidence about one Node at one moment. All evidence is newer than the Node and comes from its
@@ -37,7 +38,8 @@ import java.util.Optional;
  * @param kubeletIgnoresRequests whether the kubelet has just accepted a connection without
  *     answering
  * @param healedFor the cause of the node's healing, if it is being healed as a degraded node
- * @param isStarting whether the node has recently joined or come back, and has not been Ready since
+ * @param startupConditions the types of the conditions that have shown a fault ever since the node
+ *     recently joined or came back
  */
 @RecordBuilder
 public record Evidence(
@@ -59,7 +61,7 @@ public record Evidence(
     boolean fellSilentWithOthers,
     boolean kubeletIgnoresRequests,
     Optional<GrayFailure.Kind> healedFor,
-    boolean isStarting,
+    Set<String> startupConditions,
     PodNetwork podNetwork) {
 
   public String name() {

@@ -8,7 +8,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.healing.evidence.Evidence.MemberState;
 import io.kserf.healing.evidence.Evidence.PeerReport;
 import io.kserf.operator.common.agents.AgentReports;
-import io.kserf.operator.common.agents.AgentSample;
 import io.kserf.operator.common.agents.PortProbeResult;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
@@ -113,6 +112,7 @@ public final class EvidenceCollector {
    * @param healedAsDown the UIDs of the Nodes that are being healed because they were down
    * @param healedAsDegraded the cause of each healing of a degraded node, by the UID of the Node
    * @param mayGetStep whether a step may still run on the Node with this UID
+   * @param isLeaving whether a Node is being removed or maintained
    * @param investigates false in a standby, which only learns which canaries answer
    */
   public record Demand(
@@ -120,6 +120,7 @@ public final class EvidenceCollector {
       Set<String> healedAsDown,
       Map<String, GrayFailure.Kind> healedAsDegraded,
       Predicate<String> mayGetStep,
+      Predicate<Node> isLeaving,
       boolean investigates) {}
 
   /**
@@ -190,8 +191,15 @@ public final class EvidenceCollector {
       Demand demand) {
     var now = clock.instant();
     var reports = effects.reports();
+    var observers = new Observers(reports.views(), all);
     var settings = List.of(policy.nodeSelector(), policy.grayFailures());
-    var inputs = new Inputs(now, settings, all, reports, AgentSample.reachesMajority(reports));
+    var inputs =
+        new Inputs(
+            now,
+            settings,
+            all,
+            reports,
+            observers.reachesMajority(reports, demand.isLeaving(), now));
     var network =
         policy.grayFailures().enabled()
             ? podNetwork.observe(known, demand.investigates())
@@ -201,7 +209,6 @@ public final class EvidenceCollector {
     names.addAll(demand.tracked());
     names.addAll(network.failures().keySet());
 
-    var observers = new Observers(reports.views(), all);
     var observed = new ArrayList<Observed>();
     for (var name : names) {
       agentsByZone.values().removeIf(agents -> agents.remove(name) && agents.isEmpty());
@@ -236,7 +243,14 @@ public final class EvidenceCollector {
     boolean isAnyLost = observed.stream().anyMatch(node -> node.history.member.isLost());
     var nodes = new ArrayList<Evidence>();
     for (var node : observed) {
-      nodes.add(evidenceOf(node, reports.answers(node.name()), isAnyLost, cluster, demand));
+      nodes.add(
+          evidenceOf(
+              node,
+              reports.answers(node.name()),
+              isAnyLost,
+              cluster,
+              policy.grayFailures(),
+              demand));
     }
     last = inputs;
     return new Collected(names, nodes, cluster);
@@ -372,6 +386,7 @@ public final class EvidenceCollector {
       boolean agentAnswers,
       boolean isAnyLost,
       ClusterEvidence cluster,
+      GrayFailures gray,
       Demand demand) {
     var now = cluster.observedAt();
     var history = node.history;
@@ -407,7 +422,7 @@ public final class EvidenceCollector {
         .fellSilentWithOthers(isAnyLost && !agentAnswers && mayGossipBeWrong)
         .kubeletIgnoresRequests(Timings.isRecent(history.lastKubeletHang, now))
         .healedFor(Optional.ofNullable(demand.healedAsDegraded().get(history.uid)))
-        .isStarting(history.isStarting(now))
+        .startupConditions(history.observeStartup(node.node, gray.nodeConditions(), now))
         .podNetwork(podNetwork.evidenceOf(node.node, cluster.podNetwork()))
         .build();
   }
@@ -449,7 +464,7 @@ public final class EvidenceCollector {
       history.confirm(last.now());
       history.lastAgentAnswer = last.now();
     }
-    history.observeReadiness(node, now);
+
     return history;
   }
 

@@ -1,11 +1,17 @@
 package io.kserf.healing.evidence;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.healing.GrayFailures.UnhealthyCondition;
 import io.kserf.healing.evidence.Evidence.MemberState;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.util.Instants;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * happened. Not thread-safe.
  */
 final class NodeHistory {
+  private static final UnhealthyCondition NOT_READY =
+      new UnhealthyCondition("Ready", Condition.Status.FALSE);
+
   final String uid;
   final Instant firstSeen;
 
@@ -29,14 +38,19 @@ final class NodeHistory {
   /** When the kubelet accepted a connection without answering; null if it has answered since. */
   @Nullable Instant lastKubeletHang;
 
+  private final boolean isNewNode;
   private @Nullable Instant gapEnd;
   private @Nullable String bootId;
 
-  /** When the node was first seen, or came back; null if it has been Ready since. */
-  private @Nullable Instant startingSince;
+  /** When the node last joined or came back; null if it was Ready when it was first seen. */
+  private @Nullable Instant startedAt;
+
+  /** The types of the conditions that have shown no fault at some time since then. */
+  private final Set<String> cleared = new HashSet<>();
 
   NodeHistory(String uid, Instant now, boolean isNewNode) {
     this.uid = uid;
+    this.isNewNode = isNewNode;
     firstSeen = now;
     memberSince = now;
     ignoresMember = isNewNode;
@@ -53,17 +67,35 @@ final class NodeHistory {
     return state.isLost();
   }
 
-  void observeReadiness(Node node, Instant now) {
-    if (ClusterNode.isReady(node)) {
-      startingSince = null;
-    } else if (ClusterNode.isUnheardOf(node) || !ClusterNode.bootId(node).equals(bootId)) {
-      startingSince = now;
-    }
+  /**
+   * Records the Node's conditions, and returns the types of those whose fault belongs to its start.
+   * A node is not Ready at first, and a monitor may report a fault until a driver has been
+   * installed.
+   */
+  Set<String> observeStartup(Node node, List<UnhealthyCondition> named, Instant now) {
+    boolean hasStarted =
+        bootId == null
+            ? isNewNode || !ClusterNode.isReady(node)
+            : !ClusterNode.bootId(node).equals(bootId);
     bootId = ClusterNode.bootId(node);
-  }
-
-  boolean isStarting(Instant now) {
-    return Instants.isWithin(startingSince, Timings.BOOT_TIME, now);
+    if (hasStarted || ClusterNode.isUnheardOf(node)) {
+      startedAt = now;
+      cleared.clear();
+    }
+    if (!Instants.isWithin(startedAt, Timings.BOOT_TIME, now)) {
+      return Set.of();
+    }
+    var initial = new HashSet<String>();
+    for (var unhealthy : Stream.concat(Stream.of(NOT_READY), named.stream()).toList()) {
+      var condition = ReportedCondition.of(node, unhealthy.type());
+      if (condition.matches(unhealthy)) {
+        initial.add(unhealthy.type());
+      } else if (!condition.isAbsent() && !condition.status().equals("Unknown")) {
+        cleared.add(unhealthy.type());
+      }
+    }
+    initial.removeAll(cleared);
+    return initial;
   }
 
   /** Records that all evidence was current at this time. */

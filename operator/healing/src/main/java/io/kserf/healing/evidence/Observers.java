@@ -3,11 +3,15 @@ package io.kserf.healing.evidence;
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.healing.evidence.Evidence.MemberState;
 import io.kserf.healing.evidence.Evidence.PeerReport;
+import io.kserf.operator.common.agents.AgentReports;
+import io.kserf.operator.common.agents.AgentSample;
 import io.kserf.operator.common.agents.AgentView;
 import io.kserf.operator.common.agents.MemberObservation;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.operator.common.util.Instants;
 import io.netty.util.NetUtil;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,6 +70,31 @@ final class Observers {
 
   boolean isEmpty() {
     return views.isEmpty();
+  }
+
+  /**
+   * Whether the operator reaches most of the agents that should answer. An agent's pod exists for a
+   * while before its node has joined, and after its node has gone.
+   */
+  boolean reachesMajority(AgentReports reports, Predicate<Node> isLeaving, Instant now) {
+    if (AgentSample.reachesMajority(reports)) {
+      return true;
+    }
+    int expected = reports.size();
+    for (var report : reports.silent()) {
+      var node = nodes.get(report.agent().name());
+      if (node == null || isLeaving.test(node) || isJoining(node, now)) {
+        expected--;
+      }
+    }
+    return !isEmpty() && reports.answering() * 2 > expected;
+  }
+
+  private boolean isJoining(Node node, Instant now) {
+    var createdAt = Instant.parse(node.getMetadata().getCreationTimestamp());
+    return Instants.isWithin(createdAt, Timings.BOOT_TIME, now)
+        && memberOf(node).reports().isEmpty()
+        && ReportedCondition.of(node, ReportedCondition.REACHABLE).isAbsent();
   }
 
   ReportedMember memberOf(Node node) {

@@ -1,6 +1,7 @@
 package io.kserf.healing.evidence;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.healing.GrayFailures;
 import io.kserf.operator.common.util.Enums;
 import java.util.Objects;
 
@@ -52,6 +53,10 @@ public record ReportedCondition(String type, String status, String reason, Strin
       }
     }
     return absent(type);
+  }
+
+  public boolean matches(GrayFailures.UnhealthyCondition unhealthy) {
+    return type.equals(unhealthy.type()) && status.equals(Enums.nameOf(unhealthy.status()));
   }
 
   public boolean isAbsent() {

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  * another is seen as a storm before the first step, and a node that is back but not yet stable does
  * not let the next healing start.
  *
- * <p>A node that is away on purpose counts neither as unhealthy nor towards the total.
+ * <p>A node that is away on purpose counts neither as unhealthy nor towards the total. A cordoned
+ * node has probably been drained and turned off, but it may also have failed with its pods. So it
+ * is healed, and counts only against the healing of cordoned nodes.
  */
 public final class HealingBudget {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -35,9 +37,31 @@ public final class HealingBudget {
   private int counted;
   private final Instant now;
   private final List<SerfHealing> healings;
-  private final Map<String, Integer> unhealthyByZone = new HashMap<>();
-  private int unhealthy;
+
+  /** The nodes that may be down or are being healed. */
+  private final Tally down = new Tally();
+
+  private final Tally downWithoutCordon = new Tally();
   private int degraded;
+
+  /** A number of nodes, in total and by zone. */
+  static final class Tally {
+    private final Map<String, Integer> byZone = new HashMap<>();
+    private int total;
+
+    private void add(NodeHealth node) {
+      total++;
+      byZone.merge(node.zone(), 1, Integer::sum);
+    }
+
+    int total() {
+      return total;
+    }
+
+    int in(String zone) {
+      return byZone.getOrDefault(zone, 0);
+    }
+  }
 
   /**
    * @param selected the number of nodes that the policy selects
@@ -66,8 +90,10 @@ public final class HealingBudget {
       if ((mayBeDown || node.isDegraded()) && NodeExemption.isAwayOnPurpose(node, now)) {
         counted--;
       } else if (mayBeDown) {
-        unhealthy++;
-        unhealthyByZone.merge(node.zone(), 1, Integer::sum);
+        down.add(node);
+        if (!NodeExemption.isCordonedByOthers(node.node())) {
+          downWithoutCordon.add(node);
+        }
       } else if (node.isDegraded()) {
         degraded++;
       }
@@ -83,7 +109,7 @@ public final class HealingBudget {
   }
 
   public int unhealthy() {
-    return unhealthy + degraded;
+    return downWithoutCordon.total + degraded;
   }
 
   /** A percentage is rounded up, so that one node of a small cluster may be healed. */
@@ -99,12 +125,16 @@ public final class HealingBudget {
    * do.
    */
   public boolean isStorm() {
-    return unhealthy > maxUnhealthy();
+    return downWithoutCordon.total > maxUnhealthy();
   }
 
   public String summary() {
+    return summary(unhealthy());
+  }
+
+  String summary(int unhealthy) {
     return "%d of %d nodes are unhealthy, and the limit is %d"
-        .formatted(unhealthy(), counted, maxUnhealthy());
+        .formatted(unhealthy, counted, maxUnhealthy());
   }
 
   /** Counts a healing that starts now. */
@@ -121,8 +151,13 @@ public final class HealingBudget {
     return healings;
   }
 
-  int unhealthyIn(String zone) {
-    return unhealthyByZone.getOrDefault(zone, 0);
+  /** The nodes that count against the healing of this node, apart from degraded nodes. */
+  Tally downBeside(NodeHealth node) {
+    return NodeExemption.isCordonedByOthers(node.node()) ? down : downWithoutCordon;
+  }
+
+  int degraded() {
+    return degraded;
   }
 
   long startsInLastMinute() {

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.healing.diagnosis.NodeHealth;
-import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Timings;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +23,8 @@ import java.util.stream.Stream;
  * because some tools wait for that before they remove their marker. Only a cordon stays, if the
  * marker's owner relies on it. Pure.
  *
- * <p>A cordon is a marker only together with a shutdown. A condition that Kubernetes sets by itself
- * is no marker, and neither is the taint of a tool that repairs the node in response to one of
- * Kserf's conditions or taints.
+ * <p>A cordon alone is not a marker. Neither is a condition that Kubernetes sets by itself, or the
+ * taint of a tool that repairs the node in response to one of Kserf's conditions or taints.
  */
 public final class NodeExemption {
 
@@ -237,23 +235,17 @@ public final class NodeExemption {
 
   /** Describes why the node must not be healed; empty if it may be. */
   static Optional<String> of(NodeHealth node, Instant now) {
-    return wasCordonedAndShutDown(node)
-        ? Optional.of("a user or another tool has cordoned the node and shut it down")
-        : of(node.node(), awayFor(node, now));
+    return of(node.node(), awayFor(node, now));
   }
 
   /** Whether the node's absence is intended, and so is no sign of a wider fault. */
   static boolean isAwayOnPurpose(NodeHealth node, Instant now) {
-    return isPaused(node.node())
-        || wasCordonedAndShutDown(node)
-        || maintenanceOf(node.node(), awayFor(node, now)).isPresent();
+    return isPaused(node.node()) || maintenanceOf(node.node(), awayFor(node, now)).isPresent();
   }
 
-  /** An agent leaves when its machine shuts down, and fails when its machine does. */
-  private static boolean wasCordonedAndShutDown(NodeHealth node) {
-    return node.mayBeDown()
-        && node.member() == Evidence.MemberState.ABSENT
-        && isCordonedByOthers(node.node());
+  /** Whether the node is being removed or maintained. */
+  public static boolean isLeaving(Node node) {
+    return maintenanceOf(node, Duration.ZERO).isPresent();
   }
 
   private static Duration awayFor(NodeHealth node, Instant now) {

@@ -287,11 +287,12 @@ public final class Permissions {
     if (unlessPausedOrExempt(budget.policy(), node) instanceof Held held) {
       return held;
     }
-    if (budget.isStorm()
-        || (node.diagnosis() == Diagnosis.DEGRADED && budget.unhealthy() > budget.maxUnhealthy())) {
-      return new Held(HoldReason.STORM, budget.summary());
+    var down = budget.downBeside(node);
+    int unhealthy = down.total() + (node.diagnosis() == Diagnosis.DEGRADED ? budget.degraded() : 0);
+    if (unhealthy > budget.maxUnhealthy()) {
+      return new Held(HoldReason.STORM, budget.summary(unhealthy));
     }
-    int inZone = budget.unhealthyIn(node.zone());
+    int inZone = down.in(node.zone());
     var limit = budget.policy().limits().maxUnhealthyPerZone();
     if (limit != null && inZone > limit) {
       return new Held(

@@ -105,15 +105,14 @@ class PermissionsTest {
   }
 
   @Test
-  void aCordonedNodeIsAwayOnPurposeIfItHasShutDownButNotIfItHasFailed() {
-    var failed = Healings.lost("n1", Diagnosis.NODE_DOWN, NOW);
-    failed.node().getSpec().setUnschedulable(true);
-    nodes.add(failed);
-    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  void aCordonedNodeCountsOnlyAgainstTheHealingOfCordonedNodes() {
+    nodes.add(Healings.lost("n1", Diagnosis.NODE_DOWN, NOW));
+    nodes.getLast().node().getSpec().setUnschedulable(true);
+    assertThat(blocker("{maxUnhealthy: 1, maxUnhealthyPerZone: 1}")).isEmpty();
 
-    nodes.set(1, NodeHealthBuilder.builder(failed).member(MemberState.ABSENT).build());
-    assertThat(blocker("{maxUnhealthy: 1}")).isEmpty();
-    assertThat(permissions.allows(new Action.StartHealing(budget("{}"), nodes.get(1)))).isFalse();
+    down.node().getSpec().setUnschedulable(true);
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+    assertThat(blocker("{maxUnhealthy: 2, maxUnhealthyPerZone: 1}")).hasValue(BlockedBy.ZONE_LIMIT);
   }
 
   private static NodeHealth notReady(NodeHealth health) {

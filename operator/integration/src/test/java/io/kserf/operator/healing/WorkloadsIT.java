@@ -404,10 +404,10 @@ class WorkloadsIT {
   @Test
   @Tag("full")
   void theHealingNamesEachReplacementThatCannotRunAndIsHealedWhenAllDo() {
-    apps.create("Deployment", "spread", "replicas: 3", "", NEEDS_ROOM);
-    apps.run("spread", "a", "b", "d");
-    apps.create("Deployment", "tolerant", "", "", "nodeName: " + healing.full("d"));
-    apps.run("tolerant", "d");
+    apps.create("Deployment", "large", "replicas: 3", "", NEEDS_ROOM);
+    apps.run("large", "a", "b", "d");
+    apps.create("Deployment", "pinned", "", "", "nodeName: " + healing.full("d"));
+    apps.run("pinned", "d");
     apps.deploy("web");
     healing.policy("heal", "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 0s}}]");
 
@@ -418,9 +418,14 @@ class WorkloadsIT {
             ClusterFixture.reason(status).equals("ReplacementPending")
                 && ClusterFixture.message(status)
                     .matches(
-                        "pod \\S+/spread-\\S+ cannot be scheduled: .*Insufficient example.com/room.*/tolerant-\\S+ is bound to the lost node .*/web-\\S+ is not available yet .*"));
+                        "pod \\S+/large-\\S+ cannot be scheduled: .*Insufficient example.com/room.*/pinned-\\S+ is bound to the lost node .*/web-\\S+ is not available yet .*"));
 
-    apps.kubectl("delete", "deployment/spread", "deployment/tolerant");
+    // A fence would delete the old pod in the same way.
+    apps.kubectl("delete", "pod", ResourceNames.nameOf(apps.pod("web", "d")), "--force");
+    apps.kubectl("delete", "deployment/large", "deployment/pinned");
+    healing.awaitHealing(
+        "heal", status -> ClusterFixture.message(status).matches("pod \\S+/web-.*"));
+
     apps.run("web", "a");
     healing.awaitHealing("heal", status -> ClusterFixture.reason(status).equals("Healed"));
   }

@@ -108,39 +108,48 @@ class SerfEventOrderIT {
     assertThat(payloads(agent)).containsExactly("other", "late", "v1");
   }
 
-  @Test void anEventWhoseResponseWasLostIsRepeatedBeforeTheNextOneIsSent() {
-var agent = fixture.clusterOfOne();
-agent.losesAnswers(true);
-var payloads = createMany(2);
-await().atMost(Duration.ofMinutes(3)).until(() -> payloads(agent).size() >= 2);
-agent.losesAnswers(false);
+  @Test
+  void anEventWhoseResponseWasLostIsRepeatedBeforeTheNextOneIsSent() {
+    var agent = fixture.clusterOfOne();
+    agent.losesAnswers(true);
+    var payloads = createMany(2);
+    await().atMost(Duration.ofMinutes(3)).until(() -> payloads(agent).size() >= 2);
+    agent.losesAnswers(false);
 
-awaitSent(agent, payloads);
-assertThat(payloads(agent)).startsWith("v0", "v0").isSorted();
-}
+    awaitSent(agent, payloads);
+    assertThat(payloads(agent)).startsWith("v0", "v0").isSorted();
+  }
 
-@Test void anEventThatCannotBeSentDelaysItsNameOnlyUntilItsDeadline() {
-var agent = fixture.clusterOfOne();
-fixture.create("SerfEvent", "first", "name: deploy, expireAfter: 5s, payloadFrom: {configMapKeyRef: {name: m, key: k}}");
+  @Test
+  void anEventThatCannotBeSentDelaysItsNameOnlyUntilItsDeadline() {
+    var agent = fixture.clusterOfOne();
+    fixture.create(
+        "SerfEvent",
+        "first",
+        "name: deploy, expireAfter: 5s, payloadFrom: {configMapKeyRef: {name: m, key: k}}");
 
-awaitSent(agent, createMany(1));
-assertThat(ClusterFixture.reason(fixture.eventStatus("first"))).isEqualTo("DeadlineExceeded");
-}
+    awaitSent(agent, createMany(1));
+    assertThat(ClusterFixture.reason(fixture.eventStatus("first"))).isEqualTo("DeadlineExceeded");
+  }
 
-@Test void anEventThatWaitsForItsClusterDelaysNoEventOfAnotherCluster() {
-var agent = fixture.clusterOfOne();
-fixture.api.apply("""
+  @Test
+  void anEventThatWaitsForItsClusterDelaysNoEventOfAnotherCluster() {
+    var agent = fixture.clusterOfOne();
+    fixture.api.apply(
+        """
         apiVersion: kserf.io/v1alpha1
         kind: SerfEvent
         metadata: {name: first, namespace: %s}
         spec: {name: deploy, clusterRef: {name: missing}, expireAfter: 1h}
-        """.formatted(fixture.namespace));
-fixture.awaitEvent("first", now -> ClusterFixture.reason(now).equals("ClusterNotFound"));
+        """
+            .formatted(fixture.namespace));
+    fixture.awaitEvent("first", now -> ClusterFixture.reason(now).equals("ClusterNotFound"));
 
-awaitSent(agent, createMany(1));
-}
+    awaitSent(agent, createMany(1));
+  }
 
-@Test void anEventWithAnInvalidTargetFailsAndDoesNotDelayOthers() {
+  @Test
+  void anEventWithAnInvalidTargetFailsAndDoesNotDelayOthers() {
     fixture.clusterOfOne();
     fixture.event("first", ", memberSelector: {tags: {role: 'we('}}");
     fixture.event("second", "");

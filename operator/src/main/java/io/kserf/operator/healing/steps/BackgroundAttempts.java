@@ -45,12 +45,10 @@ final class BackgroundAttempts {
     return outcome;
   }
 
-  /** Discards the outcomes of a healing's attempts, and returns false if one is still running. */
-  boolean discardAll(StepRequest request) {
-    var healing = new Step(request).healing();
-    attempts
-        .entrySet()
-        .removeIf(it -> it.getKey().healing().equals(healing) && it.getValue().isDone());
-    return attempts.keySet().stream().noneMatch(step -> step.healing().equals(healing));
+  /** Discards the outcome of the step's attempt, and returns false if it is still running. */
+  boolean discard(StepRequest request) {
+    return attempts.computeIfPresent(
+            new Step(request), (_, attempt) -> attempt.isDone() ? null : attempt)
+        == null;
   }
 }

@@ -107,7 +107,7 @@ final class PodReplacementExecutor implements StepExecutor {
         new PodReport(
             SkipReason.count(request.step().title(), skipped),
             patched.size() + detached.size(),
-            PodReplacement.describePending(detached, patched, workloads));
+            PodReplacement.pending(request.healing(), detached, patched, workloads));
     return new StepOutcome.Completed(
         StepPhase.DONE,
         "replacements were requested for %d of the node's %d pods"

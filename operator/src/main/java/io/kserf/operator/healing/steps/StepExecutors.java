@@ -59,7 +59,7 @@ public final class StepExecutors {
   }
 
   public StepOutcome undo(StepRequest request, KubernetesClient client) {
-    if (!background.discardAll(request)) {
+    if (!background.discard(request)) {
       return STILL_RUNNING;
     }
     return retryIfRefused(() -> executorOf(request, client).undo(request));
@@ -78,7 +78,7 @@ public final class StepExecutors {
    * detached pods.
    */
   public StepOutcome cancel(StepRequest request, KubernetesClient client) {
-    if (!background.discardAll(request)) {
+    if (!background.discard(request)) {
       return STILL_RUNNING;
     }
     return request.step().job() != null || request.step().replacePods() != null

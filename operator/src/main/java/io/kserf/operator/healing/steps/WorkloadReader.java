@@ -64,6 +64,11 @@ final class WorkloadReader implements PodReplacement.Workloads {
   }
 
   @Override
+  public Optional<ReplicaSet> replicaSet(String namespace, String name) {
+    return read(ReplicaSet.class, namespace, name, replicaSets);
+  }
+
+  @Override
   public Optional<Deployment> deploymentOf(Pod pod) {
     return replicaSetOf(pod).flatMap(it -> ownerOf(it, Deployment.class, deployments));
   }
@@ -71,17 +76,21 @@ final class WorkloadReader implements PodReplacement.Workloads {
   private <T extends HasMetadata> Optional<T> ownerOf(
       HasMetadata object, Class<T> kind, Map<String, Optional<T>> cache) {
     var namespace = object.getMetadata().getNamespace();
-    var owners = StreamingClient.of(client, kind, OWNER_FIELDS).inNamespace(namespace);
+
     for (var reference : object.getMetadata().getOwnerReferences()) {
       if (HasMetadata.getKind(kind).equals(reference.getKind())) {
-        var owner =
-            cache.computeIfAbsent(
-                namespace + "/" + reference.getName(),
-                _ -> UrgentRequests.send(() -> owners.get(reference.getName())));
-        return owner.filter(object::hasOwnerReferenceFor);
+        return read(kind, namespace, reference.getName(), cache)
+            .filter(object::hasOwnerReferenceFor);
       }
     }
     return Optional.empty();
+  }
+
+  private <T extends HasMetadata> Optional<T> read(
+      Class<T> kind, String namespace, String name, Map<String, Optional<T>> cache) {
+    var objects = StreamingClient.of(client, kind, OWNER_FIELDS).inNamespace(namespace);
+    return cache.computeIfAbsent(
+        namespace + "/" + name, _ -> UrgentRequests.send(() -> objects.get(name)));
   }
 
   /** The ReplicaSet's status is of no use, because it may still count a detached pod as ready. */

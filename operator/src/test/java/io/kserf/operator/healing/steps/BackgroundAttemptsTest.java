@@ -40,10 +40,10 @@ class BackgroundAttemptsTest {
     assertThat(attempts.run(step(0), answer::join, Duration.ZERO))
         .isEqualTo(StepRequest.UNANSWERED);
     assertThat(attempts.run(step(1), () -> DONE, LONG)).isEqualTo(DONE);
-    assertThat(attempts.discardAll(step(0))).isFalse();
+    assertThat(attempts.discard(step(0))).isFalse();
 
     answer.complete(new StepOutcome.Retry("refused"));
     assertThat(attempts.run(step(0), () -> DONE, LONG)).isEqualTo(answer.join());
-    assertThat(attempts.discardAll(step(0))).isTrue();
+    assertThat(attempts.discard(step(0))).isTrue();
   }
 }

@@ -25,6 +25,7 @@ import io.kserf.healing.permission.BlockHistory;
 import io.kserf.healing.permission.HealingBudget;
 import io.kserf.healing.permission.HealingKey;
 import io.kserf.healing.permission.HoldReason;
+import io.kserf.healing.permission.NodeExemption;
 import io.kserf.healing.permission.Permission;
 import io.kserf.healing.permission.Permission.DryRun;
 import io.kserf.healing.permission.Permission.Held;
@@ -397,6 +398,7 @@ public final class PolicyController {
             down,
             degraded,
             uid -> mayGetStep(spec, active.get(HealingKey.down(uid))),
+            NodeExemption::isLeaving,
             leads());
     var findings = monitor.observe(spec, nodes, demand);
     drained =

@@ -236,7 +236,9 @@ public final class HealingController {
     }
     var request = requestFor(step.getAsInt(), verdict);
     var outcome = send(Operation.FOLLOW_UP, request);
-    write(new StepResults(healing, request.index(), clock.instant()).afterFollowUp(outcome));
+    write(
+        new StepResults(healing, request.index(), clock.instant())
+            .afterFollowUp(outcome, request.downFor().isPresent()));
     if (healing.getStatus().pendingReplacements().isEmpty()
         != statusAtStart.pendingReplacements().isEmpty()) {
       return SOON; // The next pass corrects the condition Ready.

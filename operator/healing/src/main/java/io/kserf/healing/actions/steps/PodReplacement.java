@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.PendingReplacement;
 import io.kserf.healing.permission.PodConsent;
 import io.kserf.healing.permission.Pods;
 import io.kserf.healing.permission.SkipReason;
@@ -16,9 +17,11 @@ import io.kserf.operator.common.resources.TenantLimits;
 import io.kserf.operator.common.util.Durations;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,8 @@ public final class PodReplacement {
   /** The objects that the rules read besides the pod. */
   public interface Workloads {
     Optional<ReplicaSet> replicaSetOf(Pod pod);
+
+    Optional<ReplicaSet> replicaSet(String namespace, String name);
 
     Optional<Deployment> deploymentOf(Pod pod);
 
@@ -100,23 +105,24 @@ public final class PodReplacement {
       }
     }
 
-    /** Returns a sentence for each new pod that does not work, or one if there is no new pod. */
-    private List<String> describePending() {
+    /** Says why the first new pod does not work, or that there is none. */
+    private String describePending() {
       if (!pending.isEmpty()) {
-        return pending.stream()
-            .map(pod -> "pod " + ResourceNames.pathOf(pod) + " " + obstacleOf(pod))
-            .toList();
+        return "pod "
+            + ResourceNames.pathOf(pending.getFirst())
+            + " "
+            + obstacleOf(pending.getFirst());
       }
       var missing =
           "ReplicaSet %s has not created a new pod yet".formatted(ResourceNames.pathOf(replicaSet));
       if (replicaSet.getStatus() != null) {
         for (var condition : replicaSet.getStatus().getConditions()) {
           if ("ReplicaFailure".equals(condition.getType())) {
-            return List.of(missing + ": " + shorten(condition.getMessage()));
+            return missing + ": " + shorten(condition.getMessage());
           }
         }
       }
-      return List.of(missing);
+      return missing;
     }
 
     private String obstacleOf(Pod pod) {
@@ -229,24 +235,40 @@ public final class PodReplacement {
   }
 
   /**
-   * Describes the replacements that do not work yet.
+   * Returns the replacements that do not work yet, sorted by name. The status remembers their
+   * ReplicaSets, because a fence or Kubernetes may delete an old pod first.
    *
    * @param justDetached the pods that were detached after {@code workloads} was read
    */
-  public static List<String> describePending(
-      List<Pod> detached, Collection<Pod> justDetached, Workloads workloads) {
-    var sentences = new ArrayList<String>();
+  public static List<PendingReplacement> pending(
+      SerfHealing healing, List<Pod> detached, Collection<Pod> justDetached, Workloads workloads) {
+    var replicaSets = new ArrayList<ReplicaSet>();
+    for (var known : healing.statusOrEmpty().pendingReplacements()) {
+      workloads.replicaSet(known.namespace(), known.replicaSet()).ifPresent(replicaSets::add);
+    }
     for (var pod : detached) {
-      if (!isReplaced(pod, detached, workloads)) {
-        sentences.addAll(
-            workloads.replicasOf(workloads.replicaSetOf(pod).orElseThrow()).describePending());
+      workloads.replicaSetOf(pod).ifPresent(replicaSets::add);
+    }
+    var messages = new TreeMap<ReplicaSet, String>(Comparator.comparing(ResourceNames::pathOf));
+    for (var replicaSet : replicaSets) {
+      var replicas = workloads.replicasOf(replicaSet);
+      if (replicas.awaited > 0) {
+        messages.put(replicaSet, replicas.describePending());
       }
     }
     for (var pod : justDetached) {
-      sentences.add(
-          "the replacement of pod %s has just been requested".formatted(ResourceNames.pathOf(pod)));
+      messages.put(
+          workloads.replicaSetOf(pod).orElseThrow(),
+          "a replacement for pod %s has just been requested".formatted(ResourceNames.pathOf(pod)));
     }
-    return sentences;
+    return messages.entrySet().stream()
+        .map(
+            it ->
+                new PendingReplacement(
+                    it.getKey().getMetadata().getNamespace(),
+                    ResourceNames.nameOf(it.getKey()),
+                    it.getValue()))
+        .toList();
   }
 
   private static int rankOf(Pod pod, List<Pod> detached, ReplicaSet replicaSet) {

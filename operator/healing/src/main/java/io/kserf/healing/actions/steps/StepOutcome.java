@@ -1,5 +1,6 @@
 package io.kserf.healing.actions.steps;
 
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.PendingReplacement;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.time.Duration;
@@ -26,9 +27,9 @@ public sealed interface StepOutcome {
    * What a step has done with the pods of a node.
    *
    * @param detached the number of pods that may still have to be deleted or reattached
-   * @param pending a sentence for each replacement that does not work yet
+   * @param pending the replacements that do not work yet
    */
-  record PodReport(List<SkippedPods> skipped, int detached, List<String> pending) {}
+  record PodReport(List<SkippedPods> skipped, int detached, List<PendingReplacement> pending) {}
 
   /**
    * The attempt has failed, and is repeated.

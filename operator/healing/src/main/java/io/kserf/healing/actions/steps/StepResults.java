@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingStatus.SkippedPods;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.permission.StepDelays;
 import io.kserf.operator.common.util.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,10 +21,12 @@ import java.util.Objects;
  *
  * <p>A step that has not finished at its timeout fails, so that the next step can start. It is
  * still tried again while the node is down, until it has a result. A Job that has run is never
- * repeated.
+ * repeated. Neither is a harmful hook that a fence or the deletion of the Machine follows, because
+ * the hook might turn that machine on.
  */
 final class StepResults {
   private final int index;
+  private final List<HealingStep> steps;
   private final HealingStep step;
   private final StepStatus progress;
   private final SerfHealingStatusBuilder status;
@@ -37,7 +40,8 @@ final class StepResults {
   StepResults(SerfHealing healing, int index, Instant now) {
     this.index = index;
     this.now = now;
-    step = healing.getSpec().steps().get(index);
+    steps = healing.getSpec().steps();
+    step = steps.get(index);
     progress = healing.getStatus().steps().get(index);
     status = SerfHealingStatusBuilder.builder(healing.getStatus());
     elapsed = Duration.between(Objects.requireNonNull(progress.operationStartTime()), now);
@@ -57,13 +61,22 @@ final class StepResults {
     if (progress.phase() == StepPhase.REVERTING) {
       return with(timedOut(StepPhase.REVERTED, outcome));
     }
-    boolean hasJobRun = step.job() != null && outcome instanceof StepOutcome.Running;
     var failed = timedOut(StepPhase.FAILED, outcome);
-    // The follow-ups of replacePods are its retries.
-    return with(
-        hasJobRun || step.replacePods() != null
-            ? failed
-            : failed.retriedAt(now.plus(pauseAfter(outcome))));
+    return with(isRetried(outcome) ? failed.retriedAt(now.plus(pauseAfter(outcome))) : failed);
+  }
+
+  private boolean isRetried(StepOutcome outcome) {
+    if (step.replacePods() != null) {
+      return false; // Its follow-ups are its retries.
+    }
+    if (step.job() != null && outcome instanceof StepOutcome.Running) {
+      return false;
+    }
+    boolean isHarmfulHook = StepDelays.isHarmful(step) && !step.isIrreversible();
+    return !isHarmfulHook
+        || steps.stream()
+            .skip(index)
+            .noneMatch(later -> later.fence() != null || later.deleteMachine() != null);
   }
 
   /** Returns the status after another attempt at a step that has timed out. */
@@ -76,14 +89,23 @@ final class StepResults {
     return with(failed.retriedAt(now.plus(pauseAfter(outcome))));
   }
 
-  /** Returns the status after a follow-up, which may complete a step that has failed. */
-  SerfHealingStatus afterFollowUp(StepOutcome outcome) {
-    return switch (outcome) {
-      case StepOutcome.Completed completed when completed.pods().isPresent() -> complete(completed);
-      case StepOutcome.Completed _ -> status.pendingReplacements(List.of()).build();
-      case StepOutcome.Retry _ -> with(progress.afterAttempt(progress.phase(), outcome.detail()));
-      case StepOutcome.Running _, StepOutcome.Postponed _ -> status.build();
-    };
+  /**
+   * Returns the status after a follow-up, which may complete a step that has failed.
+   *
+   * @param isDown whether the step was allowed to replace further pods
+   */
+  SerfHealingStatus afterFollowUp(StepOutcome outcome, boolean isDown) {
+    if (outcome instanceof StepOutcome.Completed completed && completed.pods().isPresent()) {
+      return complete(completed);
+    }
+    if (outcome instanceof StepOutcome.Retry) {
+      // Pods become due long after the step is done, and a refusal then means that they are not
+      // healed.
+      boolean fails = progress.phase() == StepPhase.DONE && isDown;
+      return with(
+          progress.afterAttempt(fails ? StepPhase.FAILED : progress.phase(), outcome.detail()));
+    }
+    return status.build();
   }
 
   /** Returns the pause before the next attempt. One attempt is made just after the timeout. */
@@ -107,11 +129,7 @@ final class StepResults {
     if (step.replacePods() != null) {
       var pending = outcome.pods().map(StepOutcome.PodReport::pending).orElse(List.of());
       status.pendingReplacements(
-          pending.stream()
-              .distinct()
-              .sorted()
-              .limit(SerfHealingStatus.MAX_PENDING_REPLACEMENTS)
-              .toList());
+          pending.stream().limit(SerfHealingStatus.MAX_PENDING_REPLACEMENTS).toList());
     }
     return with(progress.afterAttempt(outcome.state(), outcome.detail()));
   }

@@ -6,6 +6,7 @@ import io.kserf.api.v1alpha1.healing.HealingRecovery;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.PendingReplacement;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepPhase;
@@ -26,6 +27,7 @@ import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.common.util.Durations;
 import io.kserf.operator.common.util.Enums;
+import io.kserf.operator.common.util.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -192,11 +194,10 @@ public final class StepSequence {
               Problem.permanent(
                   "StepsFailed", "step %s has failed: %s".formatted(step.name(), step.message())));
     }
-    if (!status.pendingReplacements().isEmpty()) {
+    var messages = status.pendingReplacements().stream().map(PendingReplacement::message).toList();
+    if (!messages.isEmpty()) {
       return conditions()
-          .setNotReady(
-              Problem.temporary(
-                  "ReplacementPending", String.join("; ", status.pendingReplacements())));
+          .setNotReady(Problem.temporary("ReplacementPending", Listing.ofFirst(3, messages, "; ")));
     }
     return conditions()
         .setReady(
@@ -259,6 +260,7 @@ public final class StepSequence {
   }
 
   private Decision recover(NodeHealth node, HealingRecovery settings) {
+    status.pendingReplacements(List.of());
     if (Recovery.isStable(node, settings, now)) {
       return undoOrFinish(HealingOutcome.RECOVERED);
     }
@@ -316,6 +318,9 @@ public final class StepSequence {
 
   /** Returns the failed step that is tried again next, among those that could start now. */
   Optional<Integer> stepToRetry(Verdict verdict) {
+    if (followsFailedFence(steps.size())) {
+      return Optional.empty(); // A user has taken the machine over.
+    }
     return IntStream.range(0, steps.size())
         .filter(i -> progress.get(i).retryTime() != null && downFor(i, verdict).isPresent())
         .boxed()

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicySetTest {
   private static final String CORDON = "EXECUTE cordon n1";
@@ -150,6 +151,29 @@ class PolicySetTest {
     world.lose("n1", "n2", "n3");
     assertUntouchedFor(25);
     assertThat(world.health("n5").diagnosis()).isEqualTo(Diagnosis.INSUFFICIENT_DATA);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deleted", "leaving", "joining"})
+  void theSilentAgentsOfNodesThatComeOrGoDoNotCostTheMajority(String state) {
+    for (var name : List.of("n2", "n3")) {
+      world.silentAgents.add(name);
+      world.members.remove(name);
+      switch (state) {
+        case "deleted" -> world.missingInWatch.add(name);
+        case "leaving" ->
+            world.edit(name, it -> it.getMetadata().setDeletionTimestamp(world.now.toString()));
+        default ->
+            world.edit(
+                name,
+                it -> {
+                  it.getMetadata().setCreationTimestamp(world.now.toString());
+                  it.getStatus().setConditions(List.of());
+                });
+      }
+    }
+
+    startHealing();
   }
 
   @Test

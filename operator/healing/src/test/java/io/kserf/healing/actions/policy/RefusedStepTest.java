@@ -63,6 +63,28 @@ class RefusedStepTest {
   }
 
   @Test
+  void aHarmfulHookIsNotRepeatedBehindAFence() {
+    var world = new PolicyWorld("steps: [{after: 0s, job: {}, timeout: 2s}, {fence: {}}]");
+    world.outcomes.addAll(Collections.nCopies(100, REFUSED));
+    world.lose("n1");
+    world.runFor(120);
+
+    assertThat(phasesIn(world)).containsExactly(StepPhase.FAILED, StepPhase.DONE);
+  }
+
+  @Test
+  void aRefusalOfALaterReplacementFailsTheStep() {
+    var world = new PolicyWorld("steps: [{replacePods: {}}]");
+    world.lose("n1");
+    world.runFor(10);
+    assertThat(phasesIn(world)).containsExactly(StepPhase.DONE);
+
+    world.outcomes.add(REFUSED);
+    world.runFor(1);
+    assertThat(phasesIn(world)).containsExactly(StepPhase.FAILED);
+  }
+
+  @Test
   void aJobThatHasRunIsNotRepeated() {
     var world = afterTimeoutOf("job", new StepOutcome.Running("not finished"));
     world.outcomes.clear();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NodeSystemInfoBuilder;
 import io.kserf.healing.Healings;
 import io.kserf.healing.evidence.ReportedCondition;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,33 @@ class ReportedFaultTest {
     assertThat(reason()).isEmpty();
     world.runFor(10);
     assertThat(reason()).isEqualTo("NotReady");
+  }
+
+  @Test
+  void aConditionOfANewNodeCountsOnceItHasShownNoFault() {
+    world.edit(
+        "n5",
+        node -> {
+          node.getMetadata().setUid("new");
+          node.getMetadata().setCreationTimestamp(world.now.toString());
+        });
+    for (var status : List.of("", "Unknown", "False", "True")) {
+      world.setCondition("n5", "GpuHealthy", status, "");
+      world.runFor(30);
+      assertThat(reason()).isEmpty();
+    }
+
+    world.setCondition("n5", "GpuHealthy", "False", "");
+    world.runFor(1);
+    assertThat(reason()).isEqualTo("NodeCondition");
+  }
+
+  @Test
+  void aCordonedNodeMayBeNotReady() {
+    world.edit("n5", node -> node.getSpec().setUnschedulable(true));
+    world.setCondition("n5", "Ready", "False", "");
+    world.runFor(30);
+    assertThat(reason()).isEmpty();
   }
 
   @Test

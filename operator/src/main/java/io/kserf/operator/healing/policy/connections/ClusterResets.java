@@ -259,7 +259,7 @@ final class ClusterResets implements AutoCloseable {
     var lost =
         round
             .selected()
-            .filter(NodeHealth::isUnhealthy)
+            .filter(NodeHealth::hasUnreliablePods)
             .map(NodeHealth::name)
             .collect(Collectors.toSet());
     return round.agents().stream()
