@@ -80,6 +80,14 @@ spec:
               fence:
                 description: "A copy of the step's fence."
                 properties:
+                  acceptShutdownTaint:
+                    description: "Whether the cloud controller's taint node.cloudprovider.kubernetes.io/shutdown\
+                      \ proves that the machine is off. The operator removes a taint\
+                      \ that may be older than the failure, and waits until the cloud\
+                      \ controller adds it again. Set this only if your cloud does\
+                      \ not report a machine as shut down while it is still stopping.\
+                      \ Default: false."
+                    type: "boolean"
                   allowControlPlane:
                     description: "Whether a control plane node may be turned off.\
                       \ The API servers of most control plane nodes must then be ready\
@@ -173,8 +181,9 @@ spec:
                     type: "object"
                   methods:
                     description: "The methods, which are tried in turn until one proves\
-                      \ that the machine is off. Without methods, the SerfFence waits\
-                      \ until a user confirms that the machine is off."
+                      \ that the machine is off. Without methods or acceptShutdownTaint,\
+                      \ the SerfFence waits until a user confirms that the machine\
+                      \ is off."
                     items:
                       properties:
                         fenceAgent:
@@ -203,14 +212,26 @@ spec:
                               maxProperties: 8
                               minProperties: 1
                               type: "object"
+                            plugFrom:
+                              description: "The source of the parameter plug, which\
+                                \ selects the machine: the Node's name, or the part\
+                                \ of its providerID after the last slash. The fence\
+                                \ agent must list that machine under the Node's name,\
+                                \ and no other Node may claim it."
+                              enum:
+                              - "NodeName"
+                              - "ProviderID"
+                              type: "string"
                             secretRef:
-                              description: "The node's Secret. Each key is a parameter\
-                                \ of the fence agent, such as ip, username and password."
+                              description: "The node's Secret, or with plugFrom the\
+                                \ Secret of all nodes. Each key is a parameter of\
+                                \ the fence agent, such as ip, username and password."
                               properties:
                                 name:
                                   description: "The name of the Secret, in which $(KSERF_NODE)\
                                     \ stands for the node's name, such as bmc-$(KSERF_NODE)."
                                   maxLength: 253
+                                  minLength: 1
                                   type: "string"
                               required:
                               - "name"
@@ -288,6 +309,7 @@ spec:
                                   description: "The name of the Secret, in which $(KSERF_NODE)\
                                     \ stands for the node's name, such as bmc-$(KSERF_NODE)."
                                   maxLength: 253
+                                  minLength: 1
                                   type: "string"
                               required:
                               - "name"
@@ -589,7 +611,8 @@ spec:
                 type: "string"
               provenBy:
                 description: "The index of the method that has proven that the machine\
-                  \ is off, from 0. Not set if a user has confirmed it."
+                  \ is off, from 0. Not set if the proof is the shutdown taint or\
+                  \ the confirmation of a user."
                 format: "int32"
                 type: "integer"
               quorumLossTime:
@@ -612,13 +635,20 @@ spec:
                 description: "Whether a request of the operator may have turned the\
                   \ machine off."
                 type: "boolean"
+              untaintedTime:
+                description: "With acceptShutdownTaint: a recent time after the last\
+                  \ renewal of the node's Lease at which the Node did not have the\
+                  \ shutdown taint."
+                format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
+                type: "string"
               waitingFor:
                 description: "Evidence: a recent diagnosis and an overdue Lease. Delay:\
                   \ the step's after. Limit: the end of a storm, pause, cordon or\
-                  \ other fence. Proof: a method that reports the machine as off.\
-                  \ Release: the hook, or the deletion of pods. Power: a method that\
-                  \ reports the machine as on. Node: the node's return. User: an action\
-                  \ of yours."
+                  \ other fence. Proof: a method or a cloud controller that reports\
+                  \ the machine as off. Release: the hook, or the deletion of pods.\
+                  \ Power: a method that reports the machine as on. Node: the node's\
+                  \ return. User: an action of yours."
                 enum:
                 - "Delay"
                 - "Evidence"

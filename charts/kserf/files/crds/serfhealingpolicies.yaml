@@ -726,6 +726,14 @@ spec:
                         \ the progress. A machine that is off already is released\
                         \ without the delay of after, and is not turned on."
                       properties:
+                        acceptShutdownTaint:
+                          description: "Whether the cloud controller's taint node.cloudprovider.kubernetes.io/shutdown\
+                            \ proves that the machine is off. The operator removes\
+                            \ a taint that may be older than the failure, and waits\
+                            \ until the cloud controller adds it again. Set this only\
+                            \ if your cloud does not report a machine as shut down\
+                            \ while it is still stopping. Default: false."
+                          type: "boolean"
                         allowControlPlane:
                           description: "Whether a control plane node may be turned\
                             \ off. The API servers of most control plane nodes must\
@@ -839,9 +847,9 @@ spec:
                             rule: "has(self.job) != has(self.webhook)"
                         methods:
                           description: "The methods, which are tried in turn until\
-                            \ one proves that the machine is off. Without methods,\
-                            \ the SerfFence waits until a user confirms that the machine\
-                            \ is off."
+                            \ one proves that the machine is off. Without methods\
+                            \ or acceptShutdownTaint, the SerfFence waits until a\
+                            \ user confirms that the machine is off."
                           items:
                             properties:
                               fenceAgent:
@@ -874,23 +882,30 @@ spec:
                                     maxProperties: 8
                                     minProperties: 1
                                     type: "object"
+                                  plugFrom:
+                                    description: "The source of the parameter plug,\
+                                      \ which selects the machine: the Node's name,\
+                                      \ or the part of its providerID after the last\
+                                      \ slash. The fence agent must list that machine\
+                                      \ under the Node's name, and no other Node may\
+                                      \ claim it."
+                                    enum:
+                                    - "NodeName"
+                                    - "ProviderID"
+                                    type: "string"
                                   secretRef:
-                                    description: "The node's Secret. Each key is a\
-                                      \ parameter of the fence agent, such as ip,\
-                                      \ username and password."
+                                    description: "The node's Secret, or with plugFrom\
+                                      \ the Secret of all nodes. Each key is a parameter\
+                                      \ of the fence agent, such as ip, username and\
+                                      \ password."
                                     properties:
                                       name:
                                         description: "The name of the Secret, in which\
                                           \ $(KSERF_NODE) stands for the node's name,\
                                           \ such as bmc-$(KSERF_NODE)."
                                         maxLength: 253
+                                        minLength: 1
                                         type: "string"
-                                        x-kubernetes-validations:
-                                        - message: "the Secret's name must contain\
-                                            \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
-                                            \ otherwise every node would be fenced\
-                                            \ by turning off the same machine"
-                                          rule: "self.contains('$(KSERF_NODE)')"
                                     required:
                                     - "name"
                                     type: "object"
@@ -899,6 +914,11 @@ spec:
                                 - "nodeSelector"
                                 - "secretRef"
                                 type: "object"
+                                x-kubernetes-validations:
+                                - message: "without plugFrom, the Secret's name must\
+                                    \ contain $(KSERF_NODE): otherwise every node\
+                                    \ would be fenced by turning off the same machine"
+                                  rule: "has(self.plugFrom) || self.secretRef.name.contains('$(KSERF_NODE)')"
                               job:
                                 description: "A Job of your own, which must succeed\
                                   \ only if the machine is off, and must not start\
@@ -975,19 +995,19 @@ spec:
                                           \ $(KSERF_NODE) stands for the node's name,\
                                           \ such as bmc-$(KSERF_NODE)."
                                         maxLength: 253
+                                        minLength: 1
                                         type: "string"
-                                        x-kubernetes-validations:
-                                        - message: "the Secret's name must contain\
-                                            \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
-                                            \ otherwise every node would be fenced\
-                                            \ by turning off the same machine"
-                                          rule: "self.contains('$(KSERF_NODE)')"
                                     required:
                                     - "name"
                                     type: "object"
                                 required:
                                 - "secretRef"
                                 type: "object"
+                                x-kubernetes-validations:
+                                - message: "the Secret's name must contain $(KSERF_NODE),\
+                                    \ such as bmc-$(KSERF_NODE): otherwise every node\
+                                    \ would be fenced by turning off the same machine"
+                                  rule: "self.secretRef.name.contains('$(KSERF_NODE)')"
                               webhook:
                                 description: "A webhook of your own, which gets the\
                                   \ event io.kserf.node.fence. It must respond with\

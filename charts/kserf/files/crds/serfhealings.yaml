@@ -237,6 +237,14 @@ spec:
                         \ the progress. A machine that is off already is released\
                         \ without the delay of after, and is not turned on."
                       properties:
+                        acceptShutdownTaint:
+                          description: "Whether the cloud controller's taint node.cloudprovider.kubernetes.io/shutdown\
+                            \ proves that the machine is off. The operator removes\
+                            \ a taint that may be older than the failure, and waits\
+                            \ until the cloud controller adds it again. Set this only\
+                            \ if your cloud does not report a machine as shut down\
+                            \ while it is still stopping. Default: false."
+                          type: "boolean"
                         allowControlPlane:
                           description: "Whether a control plane node may be turned\
                             \ off. The API servers of most control plane nodes must\
@@ -332,9 +340,9 @@ spec:
                           type: "object"
                         methods:
                           description: "The methods, which are tried in turn until\
-                            \ one proves that the machine is off. Without methods,\
-                            \ the SerfFence waits until a user confirms that the machine\
-                            \ is off."
+                            \ one proves that the machine is off. Without methods\
+                            \ or acceptShutdownTaint, the SerfFence waits until a\
+                            \ user confirms that the machine is off."
                           items:
                             properties:
                               fenceAgent:
@@ -367,16 +375,29 @@ spec:
                                     maxProperties: 8
                                     minProperties: 1
                                     type: "object"
+                                  plugFrom:
+                                    description: "The source of the parameter plug,\
+                                      \ which selects the machine: the Node's name,\
+                                      \ or the part of its providerID after the last\
+                                      \ slash. The fence agent must list that machine\
+                                      \ under the Node's name, and no other Node may\
+                                      \ claim it."
+                                    enum:
+                                    - "NodeName"
+                                    - "ProviderID"
+                                    type: "string"
                                   secretRef:
-                                    description: "The node's Secret. Each key is a\
-                                      \ parameter of the fence agent, such as ip,\
-                                      \ username and password."
+                                    description: "The node's Secret, or with plugFrom\
+                                      \ the Secret of all nodes. Each key is a parameter\
+                                      \ of the fence agent, such as ip, username and\
+                                      \ password."
                                     properties:
                                       name:
                                         description: "The name of the Secret, in which\
                                           \ $(KSERF_NODE) stands for the node's name,\
                                           \ such as bmc-$(KSERF_NODE)."
                                         maxLength: 253
+                                        minLength: 1
                                         type: "string"
                                     required:
                                     - "name"
@@ -456,6 +477,7 @@ spec:
                                           \ $(KSERF_NODE) stands for the node's name,\
                                           \ such as bmc-$(KSERF_NODE)."
                                         maxLength: 253
+                                        minLength: 1
                                         type: "string"
                                     required:
                                     - "name"

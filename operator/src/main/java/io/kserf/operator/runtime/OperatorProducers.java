@@ -15,6 +15,7 @@ import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.operator.common.leadership.LeaderElection;
 import io.kserf.operator.common.leadership.Leadership;
+import io.kserf.operator.healing.fence.RecreatedFences;
 import io.kserf.operator.healing.fence.SerfFenceReconciler;
 import io.kserf.operator.healing.policy.PolicyLoop;
 import io.kserf.operator.kubernetes.OperatorProperties;
@@ -136,8 +137,8 @@ final class OperatorProducers {
   /** Called by the extension for each reconciliation. */
   @Produces
   @Singleton
-  Metrics metrics(OperatorMeters meters, Clock clock) {
-    return new AggregatedMetrics(List.of(meters, new FailureLog(clock)));
+  Metrics metrics(OperatorMeters meters, RecreatedFences fences, Clock clock) {
+    return new AggregatedMetrics(List.of(meters, new FailureLog(clock), fences.callback()));
   }
 
   @Produces

@@ -3,6 +3,7 @@ package io.kserf.api.v1alpha1.healing;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -20,9 +21,12 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Fence(
     @JsonPropertyDescription(
-            "The methods, which are tried in turn until one proves that the machine is off. Without methods, the SerfFence waits until a user confirms that the machine is off.")
+            "The methods, which are tried in turn until one proves that the machine is off. Without methods or acceptShutdownTaint, the SerfFence waits until a user confirms that the machine is off.")
         @Size(max = 4)
         List<Choice> methods,
+    @JsonPropertyDescription(
+            "Whether the cloud controller's taint node.cloudprovider.kubernetes.io/shutdown proves that the machine is off. The operator removes a taint that may be older than the failure, and waits until the cloud controller adds it again. Set this only if your cloud does not report a machine as shut down while it is still stopping. Default: false.")
+        Boolean acceptShutdownTaint,
     @JsonPropertyDescription(
             "A Job or webhook that runs while the machine is off, before its pods are released. If it fails or times out, the pods are released anyway.")
         @Nullable Hook beforeRelease,
@@ -32,6 +36,7 @@ public record Fence(
     implements HealingStep.Action {
   public Fence {
     methods = ImmutableCopies.of(methods);
+    acceptShutdownTaint = Objects.requireNonNullElse(acceptShutdownTaint, false);
     allowControlPlane = Objects.requireNonNullElse(allowControlPlane, false);
   }
 
@@ -100,6 +105,10 @@ public record Fence(
 
   /** A BMC that implements DMTF Redfish. */
   @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value = "self.secretRef.name.contains('$(KSERF_NODE)')",
+      message =
+          "the Secret's name must contain $(KSERF_NODE), such as bmc-$(KSERF_NODE): otherwise every node would be fenced by turning off the same machine")
   public record Redfish(
       @JsonPropertyDescription(
               "The node's Secret, with the keys url, username and password. Optional keys: tls.crt pins the BMC's certificate, ca.crt replaces the public CAs, system names the Redfish system instead of finding it by its UUID, and uuid replaces the Node's systemUUID.")
@@ -110,6 +119,10 @@ public record Fence(
   /** A fence agent of the ClusterLabs project. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value = "has(self.plugFrom) || self.secretRef.name.contains('$(KSERF_NODE)')",
+      message =
+          "without plugFrom, the Secret's name must contain $(KSERF_NODE): otherwise every node would be fenced by turning off the same machine")
   public record FenceAgent(
       @JsonPropertyDescription("The name of the fence agent, such as fence_ipmilan.")
           @Required
@@ -117,9 +130,12 @@ public record Fence(
           @Pattern("^fence_[a-z0-9_]+$")
           String name,
       @JsonPropertyDescription(
-              "The node's Secret. Each key is a parameter of the fence agent, such as ip, username and password.")
+              "The node's Secret, or with plugFrom the Secret of all nodes. Each key is a parameter of the fence agent, such as ip, username and password.")
           @Required
           NodeSecretRef secretRef,
+      @JsonPropertyDescription(
+              "The source of the parameter plug, which selects the machine: the Node's name, or the part of its providerID after the last slash. The fence agent must list that machine under the Node's name, and no other Node may claim it.")
+          @Nullable PlugSource plugFrom,
       @JsonPropertyDescription(
               "The image with the fence agents. Default: kserf-fence-agents, from the registry and with the tag of the operator's default agent image.")
           @Size(min = 1, max = 1024)
@@ -135,17 +151,21 @@ public record Fence(
     }
   }
 
-  /** A Secret that exists once for each node, in the namespace of the SerfCluster. */
+  /** The field of a Node that identifies its machine to a fence agent. */
+  public enum PlugSource {
+    @JsonProperty("NodeName")
+    NODE_NAME,
+    @JsonProperty("ProviderID")
+    PROVIDER_ID
+  }
+
+  /** The Secret with which a node is fenced, in the namespace of the SerfCluster. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record NodeSecretRef(
       @JsonPropertyDescription(
               "The name of the Secret, in which $(KSERF_NODE) stands for the node's name, such as bmc-$(KSERF_NODE).")
           @Required
-          @Size(max = 253)
-          @ValidationRule(
-              value = "self.contains('$(KSERF_NODE)')",
-              message =
-                  "the Secret's name must contain $(KSERF_NODE), such as bmc-$(KSERF_NODE): otherwise every node would be fenced by turning off the same machine")
+          @Size(min = 1, max = 253)
           String name) {
     /**
      * Returns the name of a node's Secret. No other variable is expanded, because a kubelet could

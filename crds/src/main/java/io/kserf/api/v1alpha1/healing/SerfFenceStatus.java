@@ -25,7 +25,7 @@ public record SerfFenceStatus(
         @Nullable Phase phase,
     @JsonPropertyDescription("When the phase started.") @Nullable Instant phaseTime,
     @JsonPropertyDescription(
-            "Evidence: a recent diagnosis and an overdue Lease. Delay: the step's after. Limit: the end of a storm, pause, cordon or other fence. Proof: a method that reports the machine as off. Release: the hook, or the deletion of pods. Power: a method that reports the machine as on. Node: the node's return. User: an action of yours.")
+            "Evidence: a recent diagnosis and an overdue Lease. Delay: the step's after. Limit: the end of a storm, pause, cordon or other fence. Proof: a method or a cloud controller that reports the machine as off. Release: the hook, or the deletion of pods. Power: a method that reports the machine as on. Node: the node's return. User: an action of yours.")
         @Nullable WaitingFor waitingFor,
     @JsonPropertyDescription("Whether a request of the operator may have turned the machine off.")
         boolean turnedOff,
@@ -43,11 +43,14 @@ public record SerfFenceStatus(
     @JsonPropertyDescription(
             "The renewTime of the node's Lease while the node is away. Another value shows that the machine runs.")
         @Nullable Instant leaseRenewTime,
+    @JsonPropertyDescription(
+            "With acceptShutdownTaint: a recent time after the last renewal of the node's Lease at which the Node did not have the shutdown taint.")
+        @Nullable Instant untaintedTime,
     @JsonPropertyDescription("The node's boot ID when the machine was proven to be off.")
         @Nullable String bootID,
     @JsonPropertyDescription("The state of each method.") @Size(max = 4) List<MethodStatus> methods,
     @JsonPropertyDescription(
-            "The index of the method that has proven that the machine is off, from 0. Not set if a user has confirmed it.")
+            "The index of the method that has proven that the machine is off, from 0. Not set if the proof is the shutdown taint or the confirmation of a user.")
         @Nullable Integer provenBy,
     @JsonPropertyDescription("When beforeRelease started.") @Nullable Instant hookStartTime,
     @JsonPropertyDescription("When beforeRelease ended.") @Nullable Instant hookEndTime,

@@ -381,6 +381,7 @@ public final class NodeDiagnosis {
         .awaySince(awaySince(diagnosis))
         .upSince(upSince)
         .isProbed(node.port().isPresent())
+        .portAnswers(node.portAnswers())
         .isFlapping(failures.isFlapping(now))
         .grayFailure(grayFailure)
         .grayFinding(grayFinding(grayFailure, isUp, grayPeriod))

@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param upSince since when the node has been up, as {@link Recovery} defines it; empty if it is
  *     not
  * @param isProbed whether a recent probe of the machine counts
+ * @param portAnswers whether that probe was answered, as it is by a machine that hangs
  * @param isFlapping whether the machine has failed more than once recently
  * @param grayFailure the fault of a node that is alive, or of a path to it
  * @param grayFinding what the healing of a degraded node goes by; empty if that is {@code finding}
@@ -45,6 +46,7 @@ public record NodeHealth(
     Optional<Instant> awaySince,
     Optional<Instant> upSince,
     boolean isProbed,
+    boolean portAnswers,
     boolean isFlapping,
     Optional<GrayFailure> grayFailure,
     Optional<Finding> grayFinding,

@@ -136,9 +136,9 @@ public final class Timings {
   public static final Duration AGENT_ANSWER_LIFETIME = Duration.ofSeconds(30);
 
   /**
-   * How long the word of a Job, a webhook or a user proves that a machine is off. A restore of etcd
-   * takes longer. It can bring back the proof and the old Lease of a machine that has been in use
-   * again for hours.
+   * How long the word of a Job, a webhook, a cloud controller or a user proves that a machine is
+   * off. A restore of etcd takes longer. It can bring back the proof and the old Lease of a machine
+   * that has been in use again for hours.
    */
   public static final Duration PROOF_LIFETIME = Duration.ofMinutes(1);
 

@@ -144,8 +144,8 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {}}}]} | either a job or a webhook
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_a, secretRef: {name: $(KSERF_NODE)}}}]}}]} | nodeSelector: Required value
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, fenceAgent, job and webhook
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE), such as
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | without plugFrom, the Secret's name must contain
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: /bin/sh, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{replacePods: {}}, {taint: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
@@ -276,6 +276,7 @@ final class Manifests {
       SerfHealing {%h, steps: [{cordon: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, grayFailures: {enabled: true, nodeConditions: [{type: KernelDeadlock}, {type: GpuHealthy, status: 'False'}], steps: [{taint: {}}, {after: 3m, evict: {}}]}}
       SerfFence {%f, after: 30s}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {acceptShutdownTaint: true, methods: [{fenceAgent: {name: fence_aws, plugFrom: ProviderID, nodeSelector: {a: b}, secretRef: {name: aws}}}]}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'https://example.org', secretRef: {name: s}}}}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}}}]}
       """;

@@ -103,6 +103,57 @@ class FenceAgentScriptIT {
     assertThat(failure("fence_hanging", "off")).contains("has not finished within 1 s");
   }
 
+  @Test
+  void aSharedSecretTurnsOffOnlyTheInstanceThatAwsKnowsByTheNodesName() throws Exception {
+    try (var ec2 = new StubEc2()) {
+      // The agent has no parameter for the endpoint.
+      writeScript(
+          "fence_aws",
+          """
+          export PYTHONPATH='%1$s/share/fence:%1$s/lib/python3/dist-packages' http_proxy=%2$s no_proxy=127.0.0.1
+          exec /usr/bin/python3 -c 'import boto3, functools, runpy
+          boto3.resource = functools.partial(boto3.resource, endpoint_url="%2$s")
+          runpy.run_path("%1$s/sbin/fence_aws", run_name="__main__")'
+          """
+              .formatted(programs.resolve("root/usr"), ec2.url()));
+      secret.clear();
+      secret.putAll(Map.of("region", "us-east-1", "access_key", "key", "secret_key", PASSWORD));
+
+      selectMachine("ip-1.internal", "i-2");
+      assertThat(run("fence_aws", "off", 4)).contains("does not list i-2 as the only machine");
+      assertThat(ec2.stopped).isEmpty();
+
+      selectMachine("ip-1.internal", "i-1");
+      success("fence_aws", "off");
+      assertThat(ec2.stopped).containsExactly("i-1");
+      success("fence_aws", "on");
+      assertThat(ec2.stopped).isEmpty();
+    }
+  }
+
+  @Test
+  void aPlugMustBeTheOnlyMachineWithTheNodesName() throws Exception {
+    writeScript(
+        "fence_vms", "cat; for line in 1,N1 2,twin 3,twin 'Status: ON'; do echo $line; done");
+    selectMachine("n1.example.org", "1");
+    success("fence_vms", "status");
+    selectMachine("n1", "n1");
+    success("fence_vms", "status");
+
+    selectMachine("n1", "2");
+    assertThat(run("fence_vms", "status", 4)).contains("does not list");
+    selectMachine("twin", "2");
+    assertThat(run("fence_vms", "status", 4)).contains("does not list");
+    assertThat(run(IPMI, "off", 4)).as("an agent that ignores the plug").doesNotContain("reports");
+
+    secret.put("plug-separator", "-");
+    assertThat(run("fence_vms", "status", 4)).contains("must not have the key plug-separator");
+  }
+
+  private void selectMachine(String node, String plug) {
+    environment.putAll(Map.of("KSERF_NODE", node, "KSERF_FENCE_PLUG", plug));
+  }
+
   private String success(String agent, String action) throws Exception {
     return run(agent, action, 0);
   }

@@ -180,20 +180,89 @@ class FencingIT {
     healing.awaitSteps("heal", StepPhase.DONE);
   }
 
-  /** The Jobs of the preflight check have the same arguments, but no deadline. */
-  private Optional<Job> jobOfTheFence() {
+  @Test
+  void aShutdownTaintReleasesTheNodeOnlyIfItIsNewerThanTheFailure() {
+    var shutdown = "node.cloudprovider.kubernetes.io/shutdown";
+    var node = healing.full("d");
+    healing.policy(
+        "heal", QUICK_FENCE + ", steps: [{after: 1h, fence: {acceptShutdownTaint: true}}]");
+    healing.fixture.api.kubectl("taint", "node", node, shutdown + ":NoSchedule");
+    healing.die("d");
+    healing.awaitFence("the shutdown taint is stale");
+
+    healing.patchStatus("node/" + node, "{conditions: [{type: Ready, status: Unknown}]}");
+    healing.awaitFence("has not added a new taint");
+    assertThat(healing.hasTaint("d", shutdown)).isFalse();
+    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+
+    healing.fixture.api.kubectl("taint", "node", node, shutdown + ":NoSchedule");
+    healing.awaitFence("the machine was released");
+    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isTrue();
+  }
+
+  @Test
+  void aSharedSecretIsCheckedForEachMachineThatOnlyOneNodeClaims() {
+    saveSecret("cloud-", "all", Map.of("region", "west"), Map.of());
+    List.of("a", "b", "c").forEach(node -> setProviderId(node, "i-" + node));
+    var agent =
+        "{fenceAgent: {name: fence_aws, plugFrom: ProviderID, nodeSelector: {a: b}, secretRef: {name: cloud-%s}}}"
+            .formatted(healing.full("all"));
+    healing.policy(
+        "heal", QUICK_FENCE + ", steps: [{after: 0s, fence: {methods: [%s]}}]".formatted(agent));
+    awaitPreflightFailure("-d: the Node has no providerID");
+
+    setProviderId("d", "i-d");
+    var jobs = await().atMost(SOON).until(this::jobs, all -> all.size() == 4);
+    assertThat(jobs)
+        .anySatisfy(
+            job ->
+                assertThat(job.toString())
+                    .contains(
+                        "KSERF_FENCE_PLUG, value=i-d,", "KSERF_NODE, value=" + healing.full("d")));
+    jobs.forEach(healing::complete);
+    assertThat(healing.awaitCondition("heal", "FencingReady", "PreflightPassed").verifiedSecrets())
+        .hasSize(4);
+
+    healing.fixture.fakeNodes.node("e");
+    setProviderId("e", "i-d");
+    awaitPreflightFailure("-e also claims the machine i-d");
+    healing.die("d");
+    healing.awaitFence("-e also claims the machine i-d");
+    assertThat(jobOfTheFence()).isEmpty();
+  }
+
+  private void setProviderId(String node, String instance) {
+    healing.fixture.api.kubectl(
+        "patch",
+        "node",
+        healing.full(node),
+        "-p",
+        "spec: {providerID: 'aws:///z1/%s'}".formatted(instance));
+  }
+
+  private void awaitPreflightFailure(String words) {
+    healing.awaitPolicy(
+        "heal",
+        status ->
+            status
+                .condition("FencingReady")
+                .filter(it -> it.message().contains(words))
+                .isPresent());
+  }
+
+  private List<Job> jobs() {
     return healing
         .fixture
         .client
-        .batch()
-        .v1()
-        .jobs()
+        .resources(Job.class)
         .inNamespace(healing.fixture.namespace)
         .list()
-        .getItems()
-        .stream()
-        .filter(job -> job.toString().contains("KSERF_NOT_AFTER"))
-        .findFirst();
+        .getItems();
+  }
+
+  /** The Jobs of the preflight check have the same arguments, but no deadline. */
+  private Optional<Job> jobOfTheFence() {
+    return jobs().stream().filter(job -> job.toString().contains("KSERF_NOT_AFTER")).findFirst();
   }
 
   /** Does what the Job controller and a kubelet would do. */

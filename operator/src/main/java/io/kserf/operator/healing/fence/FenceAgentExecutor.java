@@ -17,6 +17,7 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.healing.actions.fence.Plugs;
 import io.kserf.healing.actions.fence.PowerResult;
 import io.kserf.healing.actions.fence.VerifiedSecrets;
 import io.kserf.healing.actions.steps.HookRequest;
@@ -27,9 +28,11 @@ import io.kserf.operator.healing.steps.JobFactory;
 import io.kserf.operator.kubernetes.Secrets;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Runs a ClusterLabs fence agent in a Job. The node's Secret is mounted into the pod, where
@@ -42,8 +45,11 @@ final class FenceAgentExecutor {
   /** With this code the script reports that the machine was off already. */
   private static final int EXIT_CODE_OFF = 3;
 
-  /** With this code the script reports that it has started too late to act. */
-  private static final int EXIT_CODE_LATE = 4;
+  /**
+   * With this code the script reports that it has refused to act, because it has started too late
+   * or the machine may not be the node's.
+   */
+  private static final int EXIT_CODE_NOT_SENT = 4;
 
   /** Jobs that read the power state run for every node, so they are deleted soon. */
   private static final int STATUS_JOB_TTL_SECONDS = 60;
@@ -81,9 +87,30 @@ final class FenceAgentExecutor {
     return reference.substring(0, nameStart) + "kserf-fence-agents:" + tag;
   }
 
-  PowerResult execute(Node node, Secret secret, HookRequest request) {
-    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, Secrets.texts(secret));
-    var job = job(request);
+  PowerResult execute(Node node, Secret secret, Supplier<Plugs> plugs, HookRequest request) {
+    if (agent.plugFrom() == null) {
+      return run(node, secret, "", request);
+    }
+    return switch (plugs.get().of(node.getMetadata().getUid(), agent.plugFrom())) {
+      case Plugs.Plug(var plug) -> run(node, secret, plug, request);
+      case Plugs.Refused(var reason) -> {
+        if (action == PowerAction.TURN_OFF) {
+          // The Job may have been created before another Node claimed the machine.
+          jobs.cancel(request);
+        }
+        yield PowerResult.of(PowerResult.Kind.REFUSED, reason, false);
+      }
+    };
+  }
+
+  /**
+   * @param plug empty if the Secret selects the machine
+   */
+  private PowerResult run(Node node, Secret secret, String plug, HookRequest request) {
+    var parameters = new HashMap<>(Secrets.texts(secret));
+    parameters.putIfAbsent("plug", plug);
+    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, parameters);
+    var job = job(plug, request);
     var outcome = jobs.execute(job, request, this::addPullSecrets);
     if (outcome instanceof StepOutcome.Completed(var state, _, _) && state == StepPhase.DONE) {
       return PowerResult.of(action != PowerAction.TURN_OFF, digest, action != PowerAction.READ);
@@ -126,7 +153,7 @@ final class FenceAgentExecutor {
         : PowerResult.of(
             PowerResult.Kind.FAILED,
             end.getMessage().lines().findFirst().orElse(""),
-            end.getExitCode() != EXIT_CODE_LATE);
+            end.getExitCode() != EXIT_CODE_NOT_SENT);
   }
 
   private String argument() {
@@ -137,7 +164,7 @@ final class FenceAgentExecutor {
     };
   }
 
-  private Job job(HookRequest request) {
+  private Job job(String plug, HookRequest request) {
     var container =
         new ContainerBuilder()
             .withName("fence")
@@ -146,6 +173,10 @@ final class FenceAgentExecutor {
             .addNewEnv()
             .withName("KSERF_FENCE_TIMEOUT")
             .withValue(Long.toString(request.timeout().toSeconds() * 3 / 4 + 1))
+            .endEnv()
+            .addNewEnv()
+            .withName("KSERF_FENCE_PLUG")
+            .withValue(plug)
             .endEnv()
             .withArgs(agent.name(), argument())
             .withNewSecurityContext()

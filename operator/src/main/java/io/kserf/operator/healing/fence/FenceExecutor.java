@@ -19,6 +19,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.healing.actions.fence.FenceClient.Observation;
 import io.kserf.healing.actions.fence.Fences;
+import io.kserf.healing.actions.fence.Plugs;
 import io.kserf.healing.actions.fence.PowerResult;
 import io.kserf.healing.actions.steps.HookRequest;
 import io.kserf.healing.actions.steps.StepOutcome;
@@ -32,26 +33,36 @@ import io.kserf.operator.healing.steps.WebhookExecutor;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.time.ZonedDateTime;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Sends the requests of fences and of their preflight checks. All methods block. Thread-safe. */
 public final class FenceExecutor {
   private final HttpClients httpClients = new HttpClients();
   private final String fenceAgentsImage;
   private final RedfishExecutor redfishExecutor;
+  private final Supplier<Collection<Node>> nodes;
 
   /**
    * @param agentImage the default image of Serf agents
    * @param version the operator's version
+   * @param nodes returns all Nodes from the watch
    */
-  public FenceExecutor(String agentImage, String version) {
-    this(FenceAgentExecutor.defaultImage(agentImage, version), RedfishExecutor.DEFAULT);
+  public FenceExecutor(String agentImage, String version, Supplier<Collection<Node>> nodes) {
+    this(FenceAgentExecutor.defaultImage(agentImage, version), RedfishExecutor.DEFAULT, nodes);
   }
 
-  FenceExecutor(String fenceAgentsImage, RedfishExecutor redfishExecutor) {
+  FenceExecutor(
+      String fenceAgentsImage, RedfishExecutor redfishExecutor, Supplier<Collection<Node>> nodes) {
     this.fenceAgentsImage = fenceAgentsImage;
     this.redfishExecutor = redfishExecutor;
+    this.nodes = nodes;
+  }
+
+  Plugs plugs() {
+    return new Plugs(nodes.get());
   }
 
   Observation observe(SerfFenceSpec spec, KubernetesClient client) {
@@ -143,7 +154,7 @@ public final class FenceExecutor {
           redfishExecutor.execute(redfish, action, node, secret, request.mayAct());
       case Fence.FenceAgent agent ->
           new FenceAgentExecutor(agent, action, fenceAgentsImage, cluster, client)
-              .execute(node, secret, request);
+              .execute(node, secret, this::plugs, request);
     };
   }
 

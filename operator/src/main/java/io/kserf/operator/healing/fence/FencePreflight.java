@@ -6,6 +6,7 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
+import io.kserf.healing.actions.fence.Plugs;
 import io.kserf.healing.actions.fence.PowerResult;
 import io.kserf.healing.actions.fence.PreflightSummary;
 import io.kserf.healing.actions.fence.VerifiedSecrets;
@@ -24,9 +25,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -142,8 +145,13 @@ public final class FencePreflight implements AutoCloseable {
                 .map(FencePreflight::prefixOf)
                 .collect(Collectors.toSet()));
 
+    var refusals = refusalsOf(keys);
     int pending = 0;
     for (var key : keys) {
+      if (refusals.get(key) instanceof String reason) {
+        failures.add("node %s: %s".formatted(key.node().name(), reason));
+        continue;
+      }
       var check = checks.computeIfAbsent(key, _ -> new Check());
 
       var result =
@@ -182,6 +190,21 @@ public final class FencePreflight implements AutoCloseable {
         : Optional.of(
             new PreflightSummary(
                 healthy.size(), pending, failures, List.copyOf(verified.values())));
+  }
+
+  /** These results are not cached, because Nodes join and get their providerID at any time. */
+  private Map<Key, String> refusalsOf(Set<Key> keys) {
+    var refusals = new HashMap<Key, String>();
+    Plugs plugs = null;
+    for (var key : keys) {
+      if (key.device() instanceof Fence.FenceAgent agent && agent.plugFrom() != null) {
+        plugs = Objects.requireNonNullElseGet(plugs, executor::plugs);
+        if (plugs.of(key.node().uid(), agent.plugFrom()) instanceof Plugs.Refused(var reason)) {
+          refusals.put(key, reason);
+        }
+      }
+    }
+    return refusals;
   }
 
   private static String describeFailure(String node, PowerResult power) {

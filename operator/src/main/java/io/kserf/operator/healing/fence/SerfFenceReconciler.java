@@ -65,7 +65,7 @@ import java.util.function.BooleanSupplier;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 500, maxInterval = 5_000)
 @ControllerConfiguration(
-    name = "serffence",
+    name = SerfFenceReconciler.NAME,
     informer = @Informer(namespaces = Constants.WATCH_ALL_NAMESPACES),
     fieldManager = ResourceNames.MANAGER,
     // Users confirm and take over with annotations.
@@ -73,9 +73,11 @@ import java.util.function.BooleanSupplier;
     // The controller manages the finalizer itself, and continues while a fence is being deleted.
     triggerReconcilerOnAllEvents = true)
 public final class SerfFenceReconciler implements Reconciler<SerfFence> {
-  private final VerdictSource policies;
+  static final String NAME = "serffence";
 
+  private final VerdictSource policies;
   private final NodeWatch nodes;
+  private final RecreatedFences recreated;
   private final FenceExecutor executor;
   private final PodRequests podRequests = new PodRequests();
   private final StatusPatcher<SerfFence, SerfFenceStatus> statusPatcher;
@@ -88,11 +90,18 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
   /** Limits the passes that may wait for a silent BMC, so that other reconcilers get threads. */
   private final Semaphore passes = new Semaphore(12);
 
-  public SerfFenceReconciler(OperatorSettings settings, VerdictSource policies, NodeWatch nodes) {
+  public SerfFenceReconciler(
+      OperatorSettings settings,
+      VerdictSource policies,
+      NodeWatch nodes,
+      RecreatedFences recreated) {
     this.policies = policies;
     this.nodes = nodes;
+    this.recreated = recreated;
 
-    executor = new FenceExecutor(settings.agentImage(), settings.version());
+    executor =
+        new FenceExecutor(
+            settings.agentImage(), settings.version(), () -> nodes.snapshot().values());
     statusPatcher = new StatusPatcher<>(SerfFence::new, policies.environment().clock()).urgent();
     events = new EventRecorder(settings.instance());
   }
@@ -296,6 +305,6 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
                 .list(fence -> fence.getSpec().healing().name().equals(healing.getName()))
                 .map(ResourceID::fromResource)
                 .forEach(changes::propagateEvent));
-    return List.of(changes);
+    return List.of(changes, recreated.eventSource(fences));
   }
 }

@@ -280,7 +280,8 @@ public final class PolicyLoop implements VerdictSource {
                   this::isControlPlane,
                   reason -> thread.logFailure("writing EndpointSlices", reason),
                   clock),
-              new FenceExecutor(settings.agentImage(), settings.version()),
+              new FenceExecutor(
+                  settings.agentImage(), settings.version(), () -> nodeWatch.snapshot().values()),
               events,
               new ConnectionResets(
                   agents, client, permissions, clock, PolicyLoop.this::requestPass, this::onReset));

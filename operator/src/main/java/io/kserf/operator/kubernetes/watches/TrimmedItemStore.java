@@ -116,8 +116,8 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
   }
 
   /**
-   * Keeps {@link #clusterNode}, labels, taints, IP addresses, the boot ID, Kserf's annotations, and
-   * whether a node is ready and schedulable.
+   * Keeps {@link #clusterNode}, labels, taints, IP addresses, the boot ID, the providerID, Kserf's
+   * annotations, and whether a node is ready and schedulable.
    *
    * @param annotations further annotations to keep
    * @param conditions types of further conditions to keep in full. All others keep only their
@@ -134,6 +134,7 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
           var spec = new NodeSpec();
           spec.setTaints(List.copyOf(node.getSpec().getTaints()));
           spec.setUnschedulable(node.getSpec().getUnschedulable());
+          spec.setProviderID(node.getSpec().getProviderID());
           spec.setPodCIDRs(List.copyOf(node.getSpec().getPodCIDRs()));
           node.setSpec(spec);
           var status = new NodeStatus();

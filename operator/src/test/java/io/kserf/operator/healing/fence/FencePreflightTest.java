@@ -72,7 +72,8 @@ class FencePreflightTest {
 
   private FencePreflight preflight(KubernetesClient client) {
     return new FencePreflight(
-        new FenceExecutor("kserf", new RedfishExecutor(Patience.DEADLINE, Patience.DEADLINE)),
+        new FenceExecutor(
+            "kserf", new RedfishExecutor(Patience.DEADLINE, Patience.DEADLINE), List::of),
         client,
         Healings.permissionsAt(Instant.EPOCH),
         ((InstantSource) now::get).withZone(ZoneOffset.UTC),

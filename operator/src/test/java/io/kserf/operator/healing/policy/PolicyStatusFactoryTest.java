@@ -29,7 +29,7 @@ class PolicyStatusFactoryTest {
     try (var client = new KubernetesClientBuilder().withConfig(Config.empty()).build();
         var preflight =
             new FencePreflight(
-                new FenceExecutor("kserf", "1.2.3"),
+                new FenceExecutor("kserf", "1.2.3", List::of),
                 client,
                 Healings.permissionsAt(Instant.EPOCH),
                 clock,

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *       needs neither its healing nor its policy: it finds out what has happened, and finishes.
  *   <li>Nothing is released without a proof that the machine is off. A device is asked again before
  *       each release, and a renewal of the node's Lease voids any proof. An old proof that cannot
- *       be read again counts only while the node is diagnosed as down.
+ *       be read again counts only while the node is diagnosed as down. {@link ShutdownTaint} has
+ *       the rules for the cloud controller's proof.
  *   <li>A machine is turned on if, and only if, a request of this fence may have turned it off.
  *   <li>No phase has a time limit. {@link Fences#problemOf} raises the alerts.
  * </ul>
@@ -66,7 +67,8 @@ public final class FenceController {
    *
    * @param hasCapacity whether the caller can afford a pass, which may wait for a silent BMC
    * @return the pause until the next pass, which is also due when the fence or its verdict changes.
-   *     It is empty if the caller has to delete the fence
+   *     It is never negative, which would stop the SDK's reconciliations, and is empty if the
+   *     caller has to delete the fence
    */
   public static Optional<Duration> run(
       SerfFence fence, FenceClient client, Environment environment, boolean hasCapacity) {
@@ -100,6 +102,10 @@ public final class FenceController {
       pass.enter(first, WaitingFor.EVIDENCE, "the fence has started");
       pass.rememberLease();
       pass.status.delayStartTime(pass.spec.restartsDelay() ? clock.instant() : null);
+      if (pass.spec.fence().acceptShutdownTaint()) {
+        // The absence of the taint counts only in a Node that was read after the Lease.
+        return pass.saveAndRepeat();
+      }
       pass.save();
     }
     if (pass.fence().isTakenOver()) {
@@ -123,6 +129,11 @@ public final class FenceController {
     if (pass.seen.node().isEmpty() || pass.fence().isMarkedForDeletion() || pass.hasRenewed()) {
       return stopRelease();
     }
+    if (pass.spec.fence().acceptShutdownTaint()
+        && pass.status.provenBy() == null
+        && !pass.isConfirmed()) {
+      return releaseByShutdownTaint();
+    }
     if (!(pass.status.provenBy() instanceof Integer method) || pass.isConfirmed()) {
       return releaseByProofOf(pass.status.phaseTime());
     }
@@ -140,6 +151,26 @@ public final class FenceController {
             "the release waits until the machine is reported as off again"
                 + methods.problems()
                 + pass.howToConfirm());
+  }
+
+  /** If the cloud controller does not repeat its proof, a device can replace it. */
+  private Duration releaseByShutdownTaint() {
+    var problem = new ShutdownTaint(pass).check(pass.hasRenewed(), pass.isNodeDown());
+    if (problem.isEmpty()) {
+      return release();
+    }
+    var devices = methods.all().filter(methods::isDevice).toList();
+    requests.readAll(devices);
+    for (int device : devices) {
+      if (methods.reports(device, PowerState.ON)) {
+        return stopRelease();
+      }
+      if (methods.reports(device, PowerState.OFF)) {
+        pass.status.provenBy(device);
+        return pass.cancelJobsAndRepeat();
+      }
+    }
+    return pass.waitFor(WaitingFor.PROOF, problem.get() + pass.howToConfirm());
   }
 
   private Duration releaseByProofOf(@Nullable Instant proofTime) {

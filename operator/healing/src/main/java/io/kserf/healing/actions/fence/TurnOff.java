@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * fence is no longer needed. An instance is for one pass.
  */
 final class TurnOff {
-  /** The longest pause while the delay is running. */
+  /** The longest pause while the delay is running, or only the shutdown taint can help. */
   private static final Duration POLL = Duration.ofSeconds(2);
 
   private final FencePass pass;
@@ -40,6 +40,9 @@ final class TurnOff {
   private final boolean hasRenewed;
   private Quorum quorum = Quorum.UNKNOWN;
   private List<SerfFence> fences;
+
+  /** Why the shutdown taint is no proof, as the end of a sentence. */
+  private String taintProblem = "";
 
   TurnOff(FencePass pass) {
     this.pass = pass;
@@ -57,7 +60,7 @@ final class TurnOff {
     pass.rememberLease();
     if (hasRenewed) {
       methods.forget(PowerState.OFF);
-      pass.status.delayStartTime(clock.instant());
+      pass.status.delayStartTime(clock.instant()).untaintedTime(null);
     }
     if (isWithdrawn() && !methods.haveTurnedOff()) {
       return pass.finish("the fence is no longer needed, and has not touched the machine");
@@ -74,7 +77,18 @@ final class TurnOff {
       return enterOff(provenBy.get());
     }
     if (pass.isConfirmed() && pass.isNodeDown()) {
-      return enterOff(null);
+      return enterOff(null, "a user has confirmed that the machine is off");
+    }
+    if (pass.spec.fence().acceptShutdownTaint()) {
+      boolean mayRelease = methods.haveTurnedOff() ? pass.isNodeDown() : mayRelease();
+      var problem = new ShutdownTaint(pass).check(hasRenewed, mayRelease);
+      if (problem.isEmpty() && mayRelease) {
+        return enterOff(null, "the cloud controller reports that the machine is shut down");
+      }
+      taintProblem = problem.map("; "::concat).orElse("");
+      if (pass.spec.fence().methods().isEmpty() && mayRelease) {
+        return pass.waitFor(WaitingFor.PROOF, problem.orElseThrow() + pass.howToConfirm(), POLL);
+      }
     }
     if (isWithdrawn()) {
       return awaitLateRequest();
@@ -152,8 +166,8 @@ final class TurnOff {
       pass.setFinalizer(false);
     }
     return switch (what) {
-      case DELAY, EVIDENCE -> pass.waitFor(what, message, untilDelayEnds());
-      default -> pass.waitFor(what, message + pass.howToConfirm());
+      case DELAY, EVIDENCE -> pass.waitFor(what, message + taintProblem, untilDelayEnds());
+      default -> pass.waitFor(what, message + taintProblem + pass.howToConfirm());
     };
   }
 
@@ -229,7 +243,11 @@ final class TurnOff {
     return pass.fence().isMarkedForDeletion() || !pass.seen.isRequested() || pass.isNodeUp();
   }
 
-  private Duration enterOff(@Nullable Integer provenBy) {
+  private Duration enterOff(int method) {
+    return enterOff(method, methods.titleOf(method) + " reports that the machine is off");
+  }
+
+  private Duration enterOff(@Nullable Integer provenBy, String proof) {
     var awaySince = client.verdict().flatMap(it -> it.node().awaySince());
     pass.enter(Phase.OFF, WaitingFor.RELEASE, "the machine is off, and is being released");
     pass.status
@@ -239,10 +257,7 @@ final class TurnOff {
         .bootID(ClusterNode.bootId(pass.node()));
     pass.status.failureTime(awaySince.orElse(pass.spec.startTime()));
     pass.setFinalizer(true);
-    pass.logWhenSaved(
-        provenBy == null
-            ? "a user has confirmed that the machine is off"
-            : methods.titleOf(provenBy) + " reports that the machine is off");
+    pass.logWhenSaved(proof);
     return pass.cancelJobsAndRepeat();
   }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
-import io.kserf.healing.actions.fence.FenceWorld.Answer;
-import io.kserf.healing.actions.fence.FenceWorld.Choices;
-import io.kserf.healing.actions.fence.FenceWorld.Event;
+import io.kserf.healing.actions.fence.Choices.Answer;
+import io.kserf.healing.actions.fence.Choices.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,7 +42,22 @@ class FenceExplorationTest {
   void everyReachableStateIsSafeAndLeadsToTheEnd(String method) {
     var foundOff = FenceWorld.withMethods(method);
     foundOff.setPower(false);
-    var open = new ArrayDeque<>(List.of(FenceWorld.withMethods(method), foundOff));
+    assertThat(explore(method, FenceWorld.withMethods(method), foundOff))
+        .contains(
+            Phase.REQUESTED, Phase.TURNING_OFF, Phase.OFF, Phase.TURNING_ON, Phase.ON, Phase.DONE);
+  }
+
+  @Test
+  void noShutdownTaintReleasesAMachineThatRunsItsPods() {
+    var stale = FenceWorld.onCloud("");
+    stale.hasShutdownTaint = true;
+    assertThat(explore("the shutdown taint", FenceWorld.onCloud(""), stale))
+        .contains(Phase.OFF, Phase.RELEASED, Phase.DONE);
+  }
+
+  /** Returns the phases that were reached. */
+  private static Set<Phase> explore(String method, FenceWorld... starts) {
+    var open = new ArrayDeque<>(List.of(starts));
     var visited = new HashSet<String>();
     var ending = new HashSet<String>();
     var phases = EnumSet.noneOf(Phase.class);
@@ -59,15 +74,35 @@ class FenceExplorationTest {
       }
     }
     System.out.printf("%d states of a fence with %s%n", visited.size(), method);
-    assertThat(phases)
-        .contains(
-            Phase.REQUESTED, Phase.TURNING_OFF, Phase.OFF, Phase.TURNING_ON, Phase.ON, Phase.DONE);
+    return phases;
+  }
+
+  /**
+   * Between two passes, a cloud can stop the machine and report that, and a link can fail again.
+   */
+  private static List<FenceWorld> successorsOnCloud(FenceWorld world) {
+    var stopped = world.copy();
+    stopped.apply(Event.LATE_REQUEST_TAKES_EFFECT);
+    stopped.setPower(false);
+    var reported = world.copy();
+    reported.runCloudController();
+    var cutOff = world.copy();
+    cutOff.isLinkUp = false;
+    // A restore of etcd brings back the Lease and the taint of a machine that is in use again.
+    var restored = cutOff.copy();
+    restored.letTimePass(HOUR);
+    restored.setPower(true);
+    restored.runsPods = true;
+    return List.of(stopped, reported, cutOff, restored);
   }
 
   private static List<FenceWorld> successorsOf(FenceWorld world) {
     var later = world.copy();
     later.letTimePass(HOUR);
     var successors = new ArrayList<>(List.of(later));
+    if (world.stored.getSpec().fence().acceptShutdownTaint()) {
+      successors.addAll(successorsOnCloud(world));
+    }
     var choices = new AllChoices();
     do {
       var next = world.copy();
@@ -96,7 +131,8 @@ class FenceExplorationTest {
       path.add(keyOf(world));
       assertThat(pass).as("the fence does not end: %s", path.getLast()).isLessThan(20);
       boolean hasDevice =
-          world.stored.getSpec().fence().methods().getFirst().method() instanceof Fence.Device;
+          world.stored.getSpec().fence().methods().stream()
+              .anyMatch(it -> it.method() instanceof Fence.Device);
       if (!world.isOn
           && (!world.isOffByFence || (!hasDevice && Fences.problemOf(world.stored).isPresent()))) {
         world.setPower(true);
@@ -117,6 +153,7 @@ class FenceExplorationTest {
                 world.runsPods,
                 world.hasPendingOff,
                 world.isOffByFence,
+                world.hasShutdownTaint,
                 world.marks.taints().size())
             .toString();
     if (!(world.stored instanceof SerfFence fence)) {
@@ -144,6 +181,7 @@ class FenceExplorationTest {
             status.phase(),
             isNow.test(status.phaseTime()),
             world.leaseRenewTime().equals(status.leaseRenewTime()),
+            isNow.test(status.untaintedTime()),
             status.releaseTime() != null,
             status.returnTime() != null,
             methods);

@@ -3,6 +3,8 @@ package io.kserf.healing.actions.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.SerfFence;
@@ -16,6 +18,8 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.healing.Healings;
+import io.kserf.healing.actions.fence.Choices.Answer;
+import io.kserf.healing.actions.fence.Choices.Event;
 import io.kserf.healing.actions.fence.FenceClient.Observation;
 import io.kserf.healing.actions.steps.Environment;
 import io.kserf.healing.actions.steps.HookRequest;
@@ -53,6 +57,7 @@ public final class FenceWorld implements Leadership {
 
   private static final SerfHealingPolicySpec POLICY = Healings.policy("{}").getSpec();
   private static final String SECRET = "verified";
+  private static final Taint SHUTDOWN = new Taint("NoSchedule", ShutdownTaint.KEY, null, null);
 
   /** The fence in the API server; null once it is gone. */
   @Nullable SerfFence stored;
@@ -61,6 +66,10 @@ public final class FenceWorld implements Leadership {
   boolean isOn = true;
   boolean isLinkUp;
   boolean isProbed = true;
+  boolean portAnswers;
+  boolean isReady;
+  boolean hasShutdownTaint;
+  Permission limits = Permission.ALLOWED;
   boolean hasCapacity = true;
   Duration evidenceAge = Duration.ZERO;
   boolean runsPods = true;
@@ -82,56 +91,19 @@ public final class FenceWorld implements Leadership {
   private boolean ranPodsAtObservation;
   private boolean isExclusive;
 
-  /** What can happen before each request of a pass. */
-  enum Event {
-    NONE,
-    CRASH,
-    /** The effect takes place, but the operator never learns its result. */
-    CRASH_AFTER_EFFECT,
-    /** The pass continues, although another operator may have taken over. */
-    LEADER_CHANGE,
-    NODE_RETURNS,
-    FENCE_DELETED,
-    LATE_REQUEST_TAKES_EFFECT,
-    USER_TURNS_ON
-  }
-
-  /** What a method can do with a request. */
-  enum Answer {
-    OBEYS,
-    ACTS_LATER,
-    ACTS_WITHOUT_ANSWER,
-    SILENT,
-    REFUSES
-  }
-
-  /** Decides what happens during a pass. */
-  interface Choices {
-    Event event();
-
-    Answer answer();
-
-    static Choices only(Answer answer) {
-      return new Choices() {
-        @Override
-        public Event event() {
-          return Event.NONE;
-        }
-
-        @Override
-        public Answer answer() {
-          return answer;
-        }
-      };
-    }
-  }
-
   private FenceWorld() {}
 
   /** A node that has been down for longer than its delay of 30 s. */
   static FenceWorld withMethods(String methods) {
     var world = new FenceWorld();
     world.stored = fence("n1-fence-1", "n1", "{methods: [%s]}".formatted(methods));
+    return world;
+  }
+
+  static FenceWorld onCloud(String methods) {
+    var world = new FenceWorld();
+    world.stored =
+        fence("n1-fence-1", "n1", "{acceptShutdownTaint: true, methods: [%s]}".formatted(methods));
     return world;
   }
 
@@ -166,6 +138,7 @@ public final class FenceWorld implements Leadership {
     copy.hasPendingOff = hasPendingOff;
     copy.isOffByFence = isOffByFence;
     copy.marks = marks;
+    copy.hasShutdownTaint = hasShutdownTaint;
     copy.renewals = renewals;
     return copy;
   }
@@ -201,6 +174,11 @@ public final class FenceWorld implements Leadership {
     runsPods &= on;
     isOffByFence &= !on;
     renew();
+  }
+
+  /** The taint stays on a machine that runs again until its Node is Ready. */
+  void runCloudController() {
+    hasShutdownTaint = !isOn || (hasShutdownTaint && !isLinkUp);
   }
 
   private void turnOffByFence() {
@@ -266,6 +244,7 @@ public final class FenceWorld implements Leadership {
       if (pause.isEmpty()) {
         client.request(() -> edit(it -> it.getMetadata().setDeletionTimestamp("now")));
       }
+      assertThat(pause.orElse(Duration.ZERO).isNegative()).as("the pause is negative").isFalse();
       return pause.orElse(Duration.ZERO);
     } catch (PassEndedException e) {
       return Duration.ZERO;
@@ -278,7 +257,7 @@ public final class FenceWorld implements Leadership {
         isOn && isLinkUp
             ? Healings.alive("n1", since)
             : Healings.lost("n1", Diagnosis.NODE_DOWN, since);
-    node = NodeHealthBuilder.builder(node).isProbed(isProbed).build();
+    node = NodeHealthBuilder.builder(node).isProbed(isProbed).portAnswers(portAnswers).build();
     var policy = new SerfHealingPolicy();
     policy.setSpec(POLICY);
     policy.setStatus(
@@ -286,8 +265,7 @@ public final class FenceWorld implements Leadership {
             .verifiedSecrets(verifiedSecrets)
             .build());
     return Optional.of(
-        Healings.verdict(
-            policy, node, Permission.ALLOWED, node.awaySince(), now.minus(evidenceAge)));
+        Healings.verdict(policy, node, limits, node.awaySince(), now.minus(evidenceAge)));
   }
 
   /** Ends a pass after a crash or a failed request. */
@@ -398,11 +376,15 @@ public final class FenceWorld implements Leadership {
 
   /** A kubelet that has booted writes its Node, so that the write has a conflict. */
   private Optional<String> write(NodeMarks next) {
-    if (!next.taints().isEmpty()
+    var taints = new ArrayList<>(next.taints());
+    boolean keepsShutdownTaint = taints.remove(SHUTDOWN);
+    if (next.isOutOfService()
+        && !marks.isOutOfService()
         && !release("volumes", renewals == observedRenewals || ranPodsAtObservation)) {
       return Optional.of("conflict");
     }
-    marks = next;
+    hasShutdownTaint = keepsShutdownTaint;
+    marks = new NodeMarks(next.annotations(), taints, next.isCordoned());
     return Optional.empty();
   }
 
@@ -423,7 +405,12 @@ public final class FenceWorld implements Leadership {
     quorum.ifPresent(
         _ -> node.getMetadata().getLabels().put("node-role.kubernetes.io/control-plane", ""));
     node.getMetadata().setAnnotations(marks.annotations());
-    node.getSpec().setTaints(marks.taints());
+    node.getSpec().getTaints().addAll(marks.taints());
+    if (hasShutdownTaint) {
+      node.getSpec().getTaints().add(SHUTDOWN);
+    }
+    var ready = new NodeCondition(null, null, null, null, isReady ? "True" : "Unknown", "Ready");
+    node.getStatus().setConditions(List.of(ready));
     node.getSpec().setUnschedulable(marks.isCordoned());
     var versions =
         Collections.nCopies(
