@@ -57,7 +57,7 @@ final class Failover implements AutoCloseable {
   }
 
   /** Returns when both pods are ready on the node. */
-  private void placePodsOn(String node) throws IOException {
+  void placePodsOn(String node) throws IOException {
     var resources = directory.resolve("failover.yaml");
     Files.writeString(resources, Files.readString(RESOURCES).replace("NODE]", node + "]"));
     fleet.kubectl("apply", "-f", resources.toString());
@@ -93,6 +93,12 @@ final class Failover implements AutoCloseable {
         """);
   }
 
+  /** Replaces the steps by a fence whose only proof is the cloud controller's taint. */
+  void useShutdownTaint() {
+    fleet.patch(
+        POLICY, "spec: {steps: [{taint: {}}, {after: 30s, fence: {acceptShutdownTaint: true}}]}");
+  }
+
   /** Cuts the power of a node that runs both pods and leads everything, and boots it in the end. */
   Seconds cutPower(String label) throws IOException {
     var node = fleet.nodeOfLeadingOperator();
@@ -125,7 +131,11 @@ final class Failover implements AutoCloseable {
     awaitReturn(node, cut);
     assertThat(bmcs.log()).containsSubsequence(node + " Refused", node + " ForceOff", node + " On");
     fleet.patch("pod/finalized", "metadata: {finalizers: null}");
+    assertOneWriter(node, cut);
+  }
 
+  /** Asserts that the node kept writing after its link was cut, but never beside its successor. */
+  void assertOneWriter(String node, Instant cut) throws IOException {
     // Each line has a number, a node and a time. A second writer would repeat or skip numbers.
     var lines =
         Files.readAllLines(disk.resolve("lines")).stream().map(line -> line.split(" ")).toList();
@@ -208,11 +218,11 @@ final class Failover implements AutoCloseable {
         .getStatus();
   }
 
-  private Pod pod(String name) {
+  Pod pod(String name) {
     return fleet.api.pods().inNamespace(Fleet.NAMESPACE).withName(name).get();
   }
 
-  private boolean isReadyOn(String name, Predicate<String> node) {
+  boolean isReadyOn(String name, Predicate<String> node) {
     var pod = pod(name);
     return pod != null
         && !pod.isMarkedForDeletion()
@@ -224,7 +234,7 @@ final class Failover implements AutoCloseable {
     return !node(node).getStatus().getVolumesInUse().isEmpty();
   }
 
-  private boolean isOutOfService(String node) {
+  boolean isOutOfService(String node) {
     return node(node).getSpec().getTaints().stream()
         .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/out-of-service"));
   }
