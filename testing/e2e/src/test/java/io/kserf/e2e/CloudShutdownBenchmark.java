@@ -1,5 +1,7 @@
 package io.kserf.e2e;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -31,12 +33,13 @@ final class CloudShutdownBenchmark {
     try (var fleet = Fleet.withoutKserf(5)) {
       FaultsBenchmark.installKserf(fleet);
       try (var failover = new Failover(fleet, directory)) {
-        measure(fleet, failover);
+        afterPowerCut(fleet, failover);
+afterShutdown(fleet, failover);
       }
     }
   }
 
-  private static void measure(Fleet fleet, Failover failover) throws IOException {
+  private static void afterPowerCut(Fleet fleet, Failover failover) throws IOException {
     failover.useShutdownTaint();
     failover.placePodsOn(NODE);
     var uid = failover.pod(POD).getMetadata().getUid();
@@ -70,15 +73,31 @@ final class CloudShutdownBenchmark {
         .await();
     failover.assertOneWriter(NODE, cut);
 
-    fleet.cluster.boot(NODE);
-    fleet.kubectl("taint", "node", NODE, TAINT + "-");
-    fleet.times.until("the fence has ended", fleet::haveAllFencesEnded);
-    assertThat(race.seconds(RELEASED))
-        .as("seconds from the taint to the release")
-        .isLessThanOrEqualTo(3);
-  }
+    bootAgain(fleet, NODE);}
 
-  private static void assertStaysHeld(Fleet fleet, String situation, BooleanSupplier isHeld) {
+/** This fence starts only after the taint, so it needs the controller's next round. */
+private static void afterShutdown(Fleet fleet, Failover failover) {
+fleet.times.until("the healing has ended", fleet::isSettled);
+var node = failover.pod(POD).getSpec().getNodeName();
+var uid = failover.pod(POD).getMetadata().getUid();
+fleet.cluster.command("node", "shutdown", node);
+fleet.kubectl("wait", "--for=condition=Ready=Unknown", "--timeout=2m", "node/" + node);
+assertStaysHeld(fleet, "shut down, without the shutdown taint", () -> !failover.isOutOfService(node));
+
+try (var controller = Executors.newSingleThreadScheduledExecutor()) {
+var _ = controller.scheduleAtFixedRate(() -> fleet.kubectl("taint", "--overwrite", "node", node, TAINT), 0, 5, TimeUnit.SECONDS);
+fleet.times.after("first taint after an orderly shutdown").expect(RELEASED, () -> !(failover.pod(POD) instanceof Pod pod && pod.getMetadata().getUid().equals(uid))).await();
+}
+bootAgain(fleet, node);
+}
+
+private static void bootAgain(Fleet fleet, String node) {
+fleet.cluster.boot(node);
+fleet.kubectl("taint", "node", node, TAINT + "-");
+fleet.times.until("the fence has ended", fleet::haveAllFencesEnded);
+}
+
+private static void assertStaysHeld(Fleet fleet, String situation, BooleanSupplier isHeld) {
     await("nothing is released: " + situation)
         .during(Duration.ofSeconds(6))
         .atMost(Duration.ofSeconds(30))

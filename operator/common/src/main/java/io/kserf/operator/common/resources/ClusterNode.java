@@ -50,7 +50,10 @@ public record ClusterNode(
           "node-role.kubernetes.io/master",
           "node.kubernetes.io/microk8s-controlplane");
 
-  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+  /** The cloud controller adds this taint to a Node whose machine is off. */
+public static final String SHUTDOWN_TAINT = "node.cloudprovider.kubernetes.io/shutdown";
+
+public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
   /** Whether a node with these labels runs an API server, etcd or Kubernetes' controllers. */
   public static boolean isControlPlane(Map<String, String> labels) {
@@ -124,7 +127,9 @@ public record ClusterNode(
         .orElse("");
   }
 
-  private static boolean isTolerated(SerfClusterSpec spec, Taint taint) {
+  public static boolean isShutdownTaint(Taint taint) { return SHUTDOWN_TAINT.equals(taint.getKey()) && "NoSchedule".equals(taint.getEffect()); }
+
+private static boolean isTolerated(SerfClusterSpec spec, Taint taint) {
     return TOLERATED_TAINTS.contains(taint.getKey())
         || TolerationMatcher.tolerates(
             spec.tolerations(), taint.getKey(), taint.getValue(), taint.getEffect());

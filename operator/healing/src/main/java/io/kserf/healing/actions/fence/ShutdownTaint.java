@@ -25,7 +25,7 @@ import java.util.Optional;
  * taints keep pods off the Node meanwhile.
  */
 final class ShutdownTaint {
-  static final String KEY = "node.cloudprovider.kubernetes.io/shutdown";
+
 
   /** Limits the writes of the status while the fence waits for the taint. */
   private static final Duration RECORD_INTERVAL = Timings.PROOF_LIFETIME.dividedBy(3);
@@ -50,11 +50,11 @@ final class ShutdownTaint {
           "no shutdown taint counts, because the node's Lease was just renewed or is missing");
     }
     var now = pass.environment.clock().instant();
-    if (pass.node().getSpec().getTaints().stream().noneMatch(ShutdownTaint::matches)) {
+    if (pass.node().getSpec().getTaints().stream().noneMatch(ClusterNode::isShutdownTaint)) {
       if (Instants.isOlder(pass.status.untaintedTime(), RECORD_INTERVAL, now)) {
         pass.status.untaintedTime(now);
       }
-      return Optional.of("the cloud controller has not added a new taint " + KEY);
+      return Optional.of("the cloud controller has not added a new taint " + ClusterNode.SHUTDOWN_TAINT);
     }
     if (ClusterNode.isReady(pass.node())) {
       pass.status.untaintedTime(null);
@@ -79,14 +79,12 @@ final class ShutdownTaint {
   /** Returns the result as the end of a sentence. The next pass sees that the taint is gone. */
   private String remove() {
     var marks = NodeMarks.of(pass.node());
-    var others = marks.taints().stream().filter(taint -> !matches(taint)).toList();
+    var others = marks.taints().stream().filter(taint -> !ClusterNode.isShutdownTaint(taint)).toList();
     return pass.client
         .writeMarks(pass.node(), new NodeMarks(marks.annotations(), others, marks.isCordoned()))
         .map(why -> ", and cannot be removed: " + why)
         .orElse(", so it was removed; the cloud controller adds it again if the machine is off");
   }
 
-  private static boolean matches(Taint taint) {
-    return KEY.equals(taint.getKey()) && "NoSchedule".equals(taint.getEffect());
-  }
+
 }

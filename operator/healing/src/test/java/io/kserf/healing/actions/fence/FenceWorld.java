@@ -1,5 +1,6 @@
 package io.kserf.healing.actions.fence;
 
+import io.kserf.operator.common.resources.ClusterNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -57,7 +58,7 @@ public final class FenceWorld implements Leadership {
 
   private static final SerfHealingPolicySpec POLICY = Healings.policy("{}").getSpec();
   private static final String SECRET = "verified";
-  private static final Taint SHUTDOWN = new Taint("NoSchedule", ShutdownTaint.KEY, null, null);
+  private static final Taint SHUTDOWN = new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null);
 
   /** The fence in the API server; null once it is gone. */
   @Nullable SerfFence stored;

@@ -1,5 +1,7 @@
 package io.kserf.healing.actions.policy;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.fabric8.kubernetes.api.model.Taint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -298,8 +300,21 @@ class PolicySetTest {
     assertAfter(11, CORDON);
   }
 
-  @Test
-  void theOperatorKeepsConnectingToTheAgentOfALostNodeWithoutAMember() {
+  @ParameterizedTest @CsvSource({"true, NODE_DOWN", "false, REBOOTING"})
+void aMachineThatItsCloudHasStoppedGetsNoTimeToReboot(boolean isAccepted, Diagnosis expected) {
+world = new PolicyWorld("steps: [{fence: {acceptShutdownTaint: %s}}]".formatted(isAccepted));
+world.silence("n1");
+world.setMember("n1", ObservedMemberStatus.LEFT, false);
+world.setCondition("n1", "Ready", "Unknown", "");
+world.runFor(30);
+assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.REBOOTING);
+
+world.edit("n1", it -> it.getSpec().setTaints(List.of(new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null))));
+world.runFor(1);
+assertThat(world.health("n1").diagnosis()).isEqualTo(expected);
+}
+
+@Test void theOperatorKeepsConnectingToTheAgentOfALostNodeWithoutAMember() {
     world.members.remove("n1");
     world.silence("n1");
     world.runFor(10);
