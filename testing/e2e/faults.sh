@@ -51,7 +51,7 @@ has_no_containers() { [[ $(containerd "$1" tasks list) != *RUNNING* ]]; }
 
 # degrade NODE KIND [PEER]: replaces the node's gray failure by this one. The node's kubelet keeps its connection to the API server.
 degrade() {
-  local ip=ip kubelet=CONT incoming='' outgoing='' forwarded=''
+  local ip=ip kubelet=CONT runtime=CONT incoming='' outgoing='' forwarded='' hold
   runs "$1" || die "$1 is off"
   ! is_ipv6 || ip=ip6
   case $2 in
@@ -64,11 +64,21 @@ degrade() {
     packet-loss) incoming='iifname eth0 numgen random mod 100 < 40 drop' outgoing='oifname eth0 numgen random mod 100 < 40 drop' ;;
     no-new-connections) incoming='iifname eth0 ct state new drop' outgoing='oifname eth0 ct state new drop' ;;
     only-api-server) incoming="iifname eth0 meta l4proto != ipv6-icmp $ip saddr != $SWITCH drop" ;;
-    hung-kubelet) kubelet=STOP ;;
-    none) ;;
+    large-packets) forwarded='meta length > 1400 drop' ;;
+    hung-kubelet) kubelet=STOP runtime=STOP ;;
+    hung-runtime) runtime=STOP ;;
+    stopped-kube-proxy | none) ;;
     *) wrong_usage "there is no gray failure '$2'" ;;
   esac
-  signal_program "$1" "$kubelet" kubelet containerd
+  signal_program "$1" "$kubelet" kubelet
+  signal_program "$1" "$runtime" containerd
+  hold=/proc/$(first_process_of "$1")/root/run/kube-proxy.hold
+  if [[ $2 != stopped-kube-proxy ]]; then
+    rm -f "$hold"
+  elif [[ ! -e $hold ]]; then
+    : >"$hold"
+    signal_program "$1" KILL kube-proxy
+  fi
   on_network_of "$1" "$RUN/nft/nft" -f - <<RULES
 add table inet fault
 delete table inet fault

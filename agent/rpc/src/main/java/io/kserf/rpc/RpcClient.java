@@ -242,6 +242,16 @@ public final class RpcClient implements AutoCloseable {
   }
 
   /**
+   * Makes the agent send a small or a large request to at most 100 IP addresses with ports, and
+   * returns those that send at least as many bytes back. Takes up to 2 s. Requires a Kserf agent.
+   */
+  public List<String> probeEcho(List<String> addresses, boolean large) {
+    return call(new RpcRequest.ProbeEcho(addresses, large))
+        .requireBody(RpcAddressProbe.class)
+        .prompt();
+  }
+
+  /**
    * Makes the agent compare the member lists of all members. If they differ, the call takes about
    * 30 seconds, because only lasting differences are reported. Requires a Kserf agent.
    */

@@ -3,12 +3,11 @@ package io.kserf.operator.agents;
 import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.protocol.RpcAddressProbe;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Has agents probe addresses. Some connections stay open, because a TLS handshake costs an agent
@@ -30,10 +29,10 @@ public final class AddressProber implements AutoCloseable {
    *
    * @throws RpcException if the agent does not answer in time
    */
-  public RpcAddressProbe probe(AgentConnection agent, List<String> addresses) {
+  public <T> T probe(AgentConnection agent, Function<RpcClient, T> request) {
     var client = take(agent).orElseGet(() -> agent.newClient(TIMEOUT));
     try {
-      var probe = client.probeAddresses(addresses);
+      var probe = request.apply(client);
       keep(new Idle(agent, client)).ifPresent(RpcClient::close);
       return probe;
     } catch (RpcException e) {

@@ -44,6 +44,9 @@ final class GrayFailuresBenchmark {
     ALL_NODES,
     FIREWALL,
     HOST_FIREWALL,
+    LARGE_PACKETS,
+    STOPPED_KUBE_PROXY,
+    HUNG_RUNTIME,
     IDLE,
     CHURN;
 
@@ -80,6 +83,10 @@ final class GrayFailuresBenchmark {
       case ALL_NODES -> drill.measure(SAMPLE, this::breakAllNodes);
       case FIREWALL -> drill.measure(SAMPLE, this::blockUnusedPorts);
       case HOST_FIREWALL -> blockAllProbes();
+      case LARGE_PACKETS -> drill.measure(SAMPLE, () -> timeHealing(each, "LargePacketsLost"));
+      case STOPPED_KUBE_PROXY ->
+          drill.measure(SAMPLE, () -> timeHealing(each, "ServicesUnreachable"));
+      case HUNG_RUNTIME -> drill.measure(SAMPLE, () -> timeHealing(each, "NotReady"));
       case IDLE -> compareIdleAgents();
       case CHURN -> drill.measure(SAMPLE, this::churn);
     }
@@ -111,6 +118,45 @@ final class GrayFailuresBenchmark {
     } finally {
       fleet.cluster.command("degrade", FAILING, "none");
     }
+  }
+
+  /** The drill's clients send small requests from another node, so only times are measured. */
+  private void timeHealing(Case fault, String reason) {
+    fleet.times.until(
+        fault + ": all probes pass", () -> fleet.grayFailure().endsWith("nodes are probed"));
+    fleet.cluster.command("degrade", FAILING, fault.toString());
+    try {
+      var race =
+          fleet
+              .times
+              .after(fault.toString())
+              .expect("named", () -> fleet.grayFailure().matches(reason + ": .*" + FAILING + ".*"))
+              .expect("tainted", this::isTainted);
+      if (fault == Case.STOPPED_KUBE_PROXY) {
+        fleet.kubectl.run(
+            List.of("-n", Drill.NAMESPACE, "rollout", "restart", "deployment/single"));
+      } else if (fault == Case.HUNG_RUNTIME) {
+        race.expect("not Ready", () -> !fleet.condition(FAILING, "Ready").equals("True"));
+      }
+      race.await();
+      if (fault == Case.HUNG_RUNTIME) {
+        fleet.times.note(
+            fault + ": named after the condition Ready changed",
+            String.format(
+                Locale.ROOT, "%.1f s", race.seconds("named") - race.seconds("not Ready")));
+      }
+      assertThat(fleet.nodes())
+          .filteredOn(node -> !fleet.condition(node, "SerfDegraded").isEmpty())
+          .containsExactly(FAILING);
+    } finally {
+      fleet.cluster.command("degrade", FAILING, "none");
+    }
+    fleet.times.until(fault + ": repaired, taint removed", () -> !isTainted());
+  }
+
+  private boolean isTainted() {
+    return fleet.api.nodes().withName(FAILING).require().getSpec().getTaints().stream()
+        .anyMatch(taint -> taint.getKey().endsWith("degraded"));
   }
 
   /**

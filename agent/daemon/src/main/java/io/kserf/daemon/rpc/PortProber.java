@@ -111,14 +111,17 @@ final class PortProber {
   RpcAddressProbe probe(List<String> texts) {
     var addresses = new HashMap<String, InetSocketAddress>();
     for (var text : texts) {
-      var address = Address.parse(text);
-      addresses.put(
-          text, new InetSocketAddress(InetAddress.ofLiteral(address.ipText()), address.port()));
+      addresses.put(text, socketAddress(text));
     }
     var prompt = answering(List.copyOf(addresses.values()));
     return new RpcAddressProbe(
         texts.stream().filter(text -> prompt.contains(addresses.get(text))).toList(),
         texts.stream().filter(text -> lateAnswers.containsKey(addresses.get(text))).toList());
+  }
+
+  static InetSocketAddress socketAddress(String text) {
+    var address = Address.parse(text);
+    return new InetSocketAddress(InetAddress.ofLiteral(address.ipText()), address.port());
   }
 
   private static List<InetSocketAddress> addresses(

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +160,9 @@ final class RpcSession implements AutoCloseable {
       case RpcRequest.Stats _ -> answer(seq, new RpcResponse.Stats(AgentStats.of(agent)));
       case RpcRequest.GetCoordinate r -> coordinate(seq, agent.serf().coordinate(r.node()));
       case RpcRequest.ProbePort r -> answer(seq, probePort(r));
-      case RpcRequest.ProbeAddresses r -> answer(seq, probeAddresses(r));
+      case RpcRequest.ProbeAddresses r -> answer(seq, probe(r.addresses(), portProber::probe));
+      case RpcRequest.ProbeEcho r ->
+          answer(seq, probe(r.addresses(), all -> EchoProber.probe(all, r.large())));
       case RpcRequest.CompareViews _ -> compareViews(seq);
       case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
@@ -373,11 +376,12 @@ final class RpcSession implements AutoCloseable {
     answer(seq, RpcMembers.comparison(result));
   }
 
-  private RpcAddressProbe probeAddresses(RpcRequest.ProbeAddresses request) {
+  private RpcAddressProbe probe(
+      List<String> addresses, Function<List<String>, RpcAddressProbe> prober) {
     int limit = RpcRequest.ProbeAddresses.MAX_ADDRESSES;
-    require(request.addresses().size() <= limit, "More than " + limit + " addresses");
+    require(addresses.size() <= limit, "More than " + limit + " addresses");
     try {
-      return portProber.probe(request.addresses());
+      return prober.apply(addresses);
     } catch (IllegalArgumentException e) {
       throw new SerfException(String.valueOf(e.getMessage()), e);
     }

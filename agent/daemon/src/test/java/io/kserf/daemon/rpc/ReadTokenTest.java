@@ -41,6 +41,7 @@ class ReadTokenTest {
           new RpcRequest.LamportTime(),
           new RpcRequest.SyncHandlers(List.of(), List.of()),
           new RpcRequest.ProbeAddresses(List.of("127.0.0.1:9")),
+          new RpcRequest.ProbeEcho(List.of("127.0.0.1:9"), true),
           new RpcRequest.ProbePort(List.of("one"), 22, List.of()),
           new RpcRequest.ListKeys(),
           new RpcRequest.Leave());

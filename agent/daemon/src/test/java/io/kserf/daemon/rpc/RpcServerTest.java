@@ -25,6 +25,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RpcServerTest {
   private ServedAgent served;
@@ -119,6 +123,23 @@ class RpcServerTest {
     assertThatThrownBy(() -> client.probeAddresses(Collections.nCopies(101, "127.0.0.1:9")))
         .hasMessageContaining("More than 100");
     assertThat(client.probeAddresses(addresses).prompt()).isEqualTo(addresses);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 100, true", "true, 8000, false", "true, 10000, true"})
+  void anEchoMustBeAsLongAsItsRequest(boolean large, int length, boolean counts) throws Exception {
+    try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      server.setSoTimeout(30_000);
+      var address = "127.0.0.1:" + server.getLocalPort();
+      var probe =
+          CompletableFuture.supplyAsync(
+              () -> client.probeEcho(List.of(address, "127.0.0.1:9"), large));
+      try (var connection = server.accept()) {
+        connection.getOutputStream().write(new byte[length]);
+
+        assertThat(probe.get()).isEqualTo(counts ? List.of(address) : List.of());
+      }
+    }
   }
 
   @Test

@@ -41,6 +41,8 @@ final class RequestBodyWriter {
               .strings("Nodes", r.nodes())
               .field("Port", r.port());
       case RpcRequest.ProbeAddresses r -> out.struct(1).strings("Addresses", r.addresses());
+      case RpcRequest.ProbeEcho r ->
+          out.struct(2).strings("Addresses", r.addresses()).field("Large", r.large());
       case RpcRequest.SyncHandlers r -> HandlerSync.write(out, r);
       case RpcRequest.SyncResets r -> ResetSync.write(out, r);
       case RpcRequest.Members _,

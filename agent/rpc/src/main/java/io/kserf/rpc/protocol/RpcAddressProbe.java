@@ -3,10 +3,11 @@ package io.kserf.rpc.protocol;
 import java.util.List;
 
 /**
- * The result of probing TCP addresses. A refused connection counts as an answer. An address that is
- * in neither list is silent.
+ * The result of probing TCP addresses. For {@link RpcRequest.ProbeAddresses}, a refused connection
+ * counts as an answer. An address that is in neither list is silent.
  *
- * @param prompt the addresses that answered the first SYN within 0.8 s
+ * @param prompt the addresses that answered the first SYN within 0.8 s, or that answered a {@link
+ *     RpcRequest.ProbeEcho} in time
  * @param late the addresses that have recently answered an earlier probe after that time
  */
 public record RpcAddressProbe(List<String> prompt, List<String> late) implements RpcResponse.Body {

@@ -35,6 +35,7 @@ public sealed interface RpcRequest {
       case GetCoordinate _ -> "get-coordinate";
       case ProbePort _ -> "probe-port";
       case ProbeAddresses _ -> "probe-addresses";
+      case ProbeEcho _ -> "probe-echo";
       case CompareViews _ -> "compare-views";
       case LamportTime _ -> "lamport-time";
       case SyncHandlers _ -> "sync-handlers";
@@ -202,6 +203,15 @@ public sealed interface RpcRequest {
     /** The maximum number of addresses in one request. */
     public static final int MAX_ADDRESSES = 100;
   }
+
+  /**
+   * A Kserf extension that sends a fixed request to TCP addresses, and checks whether at least as
+   * many bytes come back.
+   *
+   * @param addresses at most {@link ProbeAddresses#MAX_ADDRESSES} IP addresses with ports
+   * @param large whether the request fills a packet of the largest size that the path allows
+   */
+  record ProbeEcho(List<String> addresses, boolean large) implements RpcRequest {}
 
   /** A Kserf extension that compares the member lists of all members. */
   record CompareViews() implements RpcRequest {}

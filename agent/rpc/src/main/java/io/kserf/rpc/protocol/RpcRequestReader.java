@@ -107,6 +107,8 @@ public final class RpcRequestReader {
                   new RpcRequest.ProbePort(
                       b.strings("Nodes"), b.u16("Port"), b.strings("AddressTags")));
       case "probe-addresses" -> body(b -> new RpcRequest.ProbeAddresses(b.strings("Addresses")));
+      case "probe-echo" ->
+          body(b -> new RpcRequest.ProbeEcho(b.strings("Addresses"), b.bool("Large")));
       case "query" -> query(body());
       case "sync-handlers" -> HandlerSync.readRequest(body());
       case "sync-resets" -> ResetSync.readRequest(body());

@@ -66,7 +66,8 @@ public final class RpcResponseReader {
           case RpcRequest.Stats _ -> ResponseBodies.stats(next());
           case RpcRequest.GetCoordinate _ -> ResponseBodies.coordinate(next());
           case RpcRequest.ProbePort _ -> ResponseBodies.portProbed(next());
-          case RpcRequest.ProbeAddresses _ -> ResponseBodies.addressesProbed(next());
+          case RpcRequest.ProbeAddresses _, RpcRequest.ProbeEcho _ ->
+              ResponseBodies.addressesProbed(next());
           case RpcRequest.CompareViews _ -> ResponseBodies.viewsCompared(next());
           case RpcRequest.LamportTime _ -> new RpcResponse.Sent(next().u64("LTime"));
           case RpcRequest.SyncHandlers _ -> HandlerSync.readReport(next());

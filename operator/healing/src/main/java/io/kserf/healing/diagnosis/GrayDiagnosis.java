@@ -19,7 +19,10 @@ final class GrayDiagnosis {
 
   private GrayDiagnosis() {}
 
-  /** Returns the node's most serious fault. A fault of its own comes before a fault of a path. */
+  /**
+   * Returns the node's most serious fault. A fault of its pods comes first, and a fault of its
+   * clients or of a path last.
+   */
   static Optional<GrayFailure> of(Evidence node, GrayFailures settings, Instant now) {
     if (!settings.enabled() || node.insufficientData().isPresent()) {
       return Optional.empty();
@@ -31,7 +34,7 @@ final class GrayDiagnosis {
           GrayFailure.of(GrayFailure.Kind.KUBELET_HUNG, message.formatted(node.name())));
     }
     var probed = probedFault(node, now);
-    if (probed.isPresent() && probed.get().degradesNode()) {
+    if (probed.isPresent() && probed.get().breaksPods()) {
       return probed;
     }
     var reported = reportedFault(node, settings, now);

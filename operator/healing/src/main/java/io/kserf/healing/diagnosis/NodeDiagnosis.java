@@ -365,7 +365,7 @@ return !node.portAnswers() && node.node().getSpec().getTaints().stream().anyMatc
     if (diagnosis == Diagnosis.NODE_DOWN) {
       grayFailure = Optional.empty();
     }
-    boolean isDegraded = grayFailure.isPresent() && grayFailure.get().degradesNode();
+    var degradation = grayFailure.filter(GrayFailure::degradesNode);
     boolean isUp =
         Recovery.isUp(node, diagnosis, grayFailure.isPresent(), isSilentSinceRenewal(), now);
     Optional<Instant> upSince =
@@ -375,7 +375,7 @@ return !node.portAnswers() && node.node().getSpec().getTaints().stream().anyMatc
             || diagnosis == Diagnosis.AGENT_DOWN
             || diagnosis == Diagnosis.PARTITIONED;
     var grayPeriod =
-        Recovery.grayPeriod(previous, node, isDegraded, upSince, graySettings.enabled(), now);
+        Recovery.grayPeriod(previous, node, degradation, upSince, graySettings.enabled(), now);
     var failures = failures(finding, isUp);
     var lastHeartbeat =
         node.lease().filter(Evidence.Lease::seenRenewed).map(Evidence.Lease::lastRenewal);

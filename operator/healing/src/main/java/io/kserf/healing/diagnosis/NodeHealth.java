@@ -137,6 +137,11 @@ public record NodeHealth(
     return grayFailure.filter(GrayFailure::degradesNode);
   }
 
+  /** See {@link GrayFailure.Kind#harmsOnlyClients}. */
+  public boolean harmsOnlyClients() {
+    return degradation().filter(it -> it.kind().harmsOnlyClients()).isPresent();
+  }
+
   /** Whether the node's pods may be unable to serve although they are ready. */
   public boolean hasUnreliablePods() {
     return mayBeDown() || grayFailure.filter(GrayFailure::breaksPods).isPresent();

@@ -86,11 +86,16 @@ public final class Recovery {
   static GrayPeriod grayPeriod(
       NodeHealth previous,
       Evidence node,
-      boolean isDegraded,
+      Optional<GrayFailure> degradation,
       Optional<Instant> upSince,
       boolean isDetected,
       Instant now) {
-    var since = isDegraded == previous.isDegraded() ? previous.grayPeriod().since() : now;
+    boolean isDegraded = degradation.isPresent();
+    // The time in which only its clients have failed does not count towards removing a node's pods.
+    boolean hasWorsened =
+        isDegraded && previous.harmsOnlyClients() && !degradation.get().kind().harmsOnlyClients();
+    var since =
+        isDegraded == previous.isDegraded() && !hasWorsened ? previous.grayPeriod().since() : now;
     if (isDegraded) {
       return new GrayPeriod(since, now, Optional.empty());
     }

@@ -156,7 +156,8 @@ public record Evidence(
    * @param failure the result of an investigation. A dead node has silent pods too
    * @param hostSilentFrom from when the host counts as silent, which is in the future while it
    *     answers; empty if the node is not under investigation
-   * @param lastAnswer when a canary of the node last answered
+   * @param lastAnswer when a canary of the node last answered. If the node is being healed, only
+   *     the kind of probe that has shown its fault counts
    * @param unsuspiciousSince since when a fault would have been investigated, and the canary has
    *     not been missed twice in a row
    * @param isStandby whether this operator investigates nothing, because it does not lead

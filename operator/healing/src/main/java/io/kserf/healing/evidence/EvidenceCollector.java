@@ -202,7 +202,7 @@ public final class EvidenceCollector {
             observers.reachesMajority(reports, demand.isLeaving(), now));
     var network =
         policy.grayFailures().enabled()
-            ? podNetwork.observe(known, demand.investigates())
+            ? podNetwork.observe(known, demand.healedAsDegraded(), demand.investigates())
             : PodNetworkMonitor.Result.NONE;
     var names = changedNodes(inputs);
     names.addAll(unsettled);
@@ -402,6 +402,7 @@ public final class EvidenceCollector {
     boolean mayGossipBeWrong =
         Instants.isWithin(history.lastAgentAnswer, Timings.GOSSIP_DELAY, now)
             || ClusterNode.isUnheardOf(node.node);
+    var healedFor = Optional.ofNullable(demand.healedAsDegraded().get(history.uid));
     return EvidenceBuilder.builder()
         .node(node.node)
         .address(node.address)
@@ -421,9 +422,9 @@ public final class EvidenceCollector {
         .wasSilentRecently(Instants.isWithin(history.lastPortSilence, Timings.RECONNECT_TIME, now))
         .fellSilentWithOthers(isAnyLost && !agentAnswers && mayGossipBeWrong)
         .kubeletIgnoresRequests(Timings.isRecent(history.lastKubeletHang, now))
-        .healedFor(Optional.ofNullable(demand.healedAsDegraded().get(history.uid)))
+        .healedFor(healedFor)
         .startupConditions(history.observeStartup(node.node, gray.nodeConditions(), now))
-        .podNetwork(podNetwork.evidenceOf(node.node, cluster.podNetwork()))
+        .podNetwork(podNetwork.evidenceOf(node.node, healedFor, cluster.podNetwork()))
         .build();
   }
 

@@ -19,11 +19,14 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
     PODS_UNREACHABLE,
     HOST_UNREACHABLE,
     PACKET_LOSS,
+    LARGE_PACKETS_LOST,
     KUBELET_HUNG,
     /** The kubelet reports that its node is not Ready. */
     NOT_READY,
     /** The Node has a condition of {@code grayFailures.nodeConditions}. */
     NODE_CONDITION,
+    /** The node's pods serve, but its rules for Services are stale or missing. */
+    SERVICES_UNREACHABLE,
     /** Some nodes cannot reach this node's pods, and others can. */
     BROKEN_PATH,
     /** This node cannot reach the pods of most other nodes, but they reach its pods. */
@@ -38,6 +41,11 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
     public boolean isInNodeStatus() {
       return this == KUBELET_HUNG || this == NOT_READY || this == NODE_CONDITION;
     }
+
+    /** Whether only the connections that start on the node fail. */
+    public boolean harmsOnlyClients() {
+      return this == SERVICES_UNREACHABLE || this == BAD_OBSERVER;
+    }
   }
 
   public static GrayFailure of(Kind kind, String message) {
@@ -51,6 +59,6 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
 
   /** Whether the node's pods may be unable to serve although they are ready. */
   public boolean breaksPods() {
-    return degradesNode() && kind != Kind.NODE_CONDITION;
+    return degradesNode() && kind != Kind.NODE_CONDITION && !kind.harmsOnlyClients();
   }
 }

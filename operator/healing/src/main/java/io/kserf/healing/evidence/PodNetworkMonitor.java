@@ -1,7 +1,6 @@
 package io.kserf.healing.evidence;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.kserf.operator.common.agents.AgentReports;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Instants;
@@ -39,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If more than one canary and more than a tenth of all are silent, or {@value
  *       #MAX_INVESTIGATIONS} in any cluster, the cause is probably a NetworkPolicy or the network
  *       plugin. Then no node is blamed.
+ *   <li>The {@link EchoMonitor} finds the faults that a connection to a canary does not show.
  * </ul>
  */
 public final class PodNetworkMonitor {
@@ -48,9 +48,10 @@ public final class PodNetworkMonitor {
   private static final Duration STANDBY_INTERVAL = Duration.ofSeconds(10);
 
   private static final int ROUNDS_PER_SWEEP = 10;
+  private static final int ROUNDS_PER_ECHO_ROUND = 2;
   private static final int OBSERVERS = 5;
   private static final int QUORUM = 3;
-  private static final int MAX_INVESTIGATIONS = 20;
+  static final int MAX_INVESTIGATIONS = 20;
 
   private static final Duration POD_READ_INTERVAL = Duration.ofSeconds(5);
 
@@ -59,6 +60,7 @@ public final class PodNetworkMonitor {
 
   private final Effects effects;
   private final InstantSource clock;
+  private final EchoMonitor echoes;
   private final SortedMap<String, Investigation> investigations = new TreeMap<>();
   private final Set<Canary> answered = new HashSet<>();
   private final Map<Canary, Instant> listedAt = new HashMap<>();
@@ -88,6 +90,8 @@ public final class PodNetworkMonitor {
   private Map<String, ? extends KnownNode> nodes = Map.of();
   private boolean leads;
   private long sweepRequests;
+  private long rounds;
+  private long echoRounds;
   private @Nullable Instant lastRound;
   private Instant widespreadUntil;
   private Instant investigatingSince;
@@ -96,8 +100,7 @@ public final class PodNetworkMonitor {
   /**
    * No method blocks. Each callback is called later, exactly once, on the thread of the monitor.
    */
-  public interface Effects {
-    AgentReports reports();
+  public interface Effects extends EchoMonitor.Effects {
 
     /** Returns the canaries in a stable order. The list may be outdated. */
     List<Canary> canaries();
@@ -121,20 +124,23 @@ public final class PodNetworkMonitor {
    *     out
    * @param widespread the description of a fault that affects many nodes
    * @param unprobed the sorted names of the nodes without a canary that has answered
+   * @param unproven a sentence for each echo probe that has not passed on all nodes yet
    * @param nextIn when the next round is due
    */
   public record Result(
       Map<String, GrayFailure> failures,
       Optional<String> widespread,
       List<String> unprobed,
+      List<String> unproven,
       Duration nextIn) {
     static final Result NONE =
-        new Result(Map.of(), Optional.empty(), List.of(), Duration.ofDays(1));
+        new Result(Map.of(), Optional.empty(), List.of(), List.of(), Duration.ofDays(1));
   }
 
   PodNetworkMonitor(Effects effects, InstantSource clock) {
     this.effects = effects;
     this.clock = clock;
+    echoes = new EchoMonitor(effects, clock);
     widespreadUntil = clock.instant();
     investigatingSince = widespreadUntil;
   }
@@ -143,8 +149,12 @@ public final class PodNetworkMonitor {
    * Starts the probes that are due, and concludes from those that have ended.
    *
    * @param selected the latest diagnoses of the policy's nodes, by name
+   * @param healedFor the faults for which Nodes are being healed, by UID
    */
-  Result observe(Map<String, ? extends KnownNode> selected, boolean isLeader) {
+  Result observe(
+      Map<String, ? extends KnownNode> selected,
+      Map<String, GrayFailure.Kind> healedFor,
+      boolean isLeader) {
     nodes = selected;
     var now = clock.instant();
     if (!mayInvestigate(now)) {
@@ -163,11 +173,29 @@ public final class PodNetworkMonitor {
       lastRound = now;
       sweep();
       investigations.values().forEach(this::investigate);
+      if (!leads || rounds % ROUNDS_PER_ECHO_ROUND == 0) {
+        var inService = canaries.stream().filter(this::isInService).toList();
+        echoes.run(
+            new EchoRound(echoRounds++, inService, probersFrom(0).toList(), nodes, healedFor),
+            leads);
+      }
+      rounds++;
+    }
+    var widespread = Optional.of(widespreadMessage).filter(_ -> now.isBefore(widespreadUntil));
+    if (mayInvestigate(now)) {
+      var echo = echoes.conclude(quorum(), widespreadLimit());
+      widespread = echo.widespread();
+      echo.failures()
+          .forEach(
+              (node, found) ->
+                  failures.merge(
+                      node, found, (first, second) -> first.degradesNode() ? first : second));
     }
     return new Result(
         failures,
-        now.isBefore(widespreadUntil) ? Optional.of(widespreadMessage) : Optional.empty(),
+        widespread,
         unprobedNodes(),
+        echoes.unproven(canaries),
         Duration.between(now, lastRound.plus(interval)).plusMillis(1));
   }
 
@@ -180,17 +208,31 @@ public final class PodNetworkMonitor {
     return leads && !now.isBefore(widespreadUntil);
   }
 
-  /** Returns the part of the latest result that is about one Node. */
-  Evidence.PodNetwork evidenceOf(Node node, Result result) {
+  /**
+   * Returns the part of the latest result that is about one Node.
+   *
+   * @param healedFor selects the probe whose answers can prove a recovery
+   */
+  Evidence.PodNetwork evidenceOf(Node node, Optional<GrayFailure.Kind> healedFor, Result result) {
     var name = ResourceNames.nameOf(node);
     var uid = node.getMetadata().getUid();
+    var failure = Optional.ofNullable(result.failures().get(name));
+    var hostSilentFrom = Optional.ofNullable(investigations.get(name)).map(it -> it.hostSilentFrom);
+    var failedEcho = failure.map(GrayFailure::kind).flatMap(echoes::resultsOf);
+    if (failedEcho.isPresent()) {
+      // The node has answered the control of that probe.
+      hostSilentFrom =
+          Optional.of(failedEcho.get().lastRepeatedFailure(name).plus(Timings.EVIDENCE_LIFETIME));
+    }
+    var lastAnswer = Optional.ofNullable(lastAnswers.get(uid));
+    var lastMiss = lastRepeatedMisses.getOrDefault(uid, investigatingSince);
+    var proof = healedFor.flatMap(echoes::resultsOf);
+    if (proof.isPresent()) {
+      lastAnswer = proof.get().lastPass(name);
+      lastMiss = Instants.later(lastMiss, proof.get().lastRepeatedFailure(name));
+    }
     return new Evidence.PodNetwork(
-        Optional.ofNullable(result.failures().get(name)),
-        Optional.ofNullable(investigations.get(name)).map(it -> it.hostSilentFrom),
-        Optional.ofNullable(lastAnswers.get(uid)),
-        Instants.later(
-            investigatingSince, lastRepeatedMisses.getOrDefault(uid, investigatingSince)),
-        !leads);
+        failure, hostSilentFrom, lastAnswer, Instants.later(investigatingSince, lastMiss), !leads);
   }
 
   private void followCanaries() {
@@ -211,9 +253,17 @@ public final class PodNetworkMonitor {
     }
   }
 
-  private Map<String, GrayFailure> conclude(Instant now) {
+  private int quorum() {
     long inService = answered.stream().filter(this::isInService).limit(QUORUM + 1).count();
-    int quorum = Math.clamp(inService - 1, 2, QUORUM);
+    return Math.clamp(inService - 1, 2, QUORUM);
+  }
+
+  private int widespreadLimit() {
+    return Math.clamp(nodes.size() / 10, 1, MAX_INVESTIGATIONS - 1);
+  }
+
+  private Map<String, GrayFailure> conclude(Instant now) {
+    int quorum = quorum();
     var failures = new TreeMap<String, GrayFailure>();
     investigations.forEach(
         (node, it) -> it.conclude(quorum, now).ifPresent(found -> failures.put(node, found)));
@@ -240,7 +290,7 @@ public final class PodNetworkMonitor {
             .distinct()
             .filter(name -> nodes.get(name) instanceof KnownNode node && node.isUp())
             .count();
-    int limit = Math.clamp(nodes.size() / 10, 1, MAX_INVESTIGATIONS - 1);
+    int limit = widespreadLimit();
     if (affected > limit) {
       widespreadUntil = now.plus(Timings.WIDESPREAD_COOLDOWN);
       widespreadMessage =

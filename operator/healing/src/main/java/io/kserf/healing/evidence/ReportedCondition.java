@@ -81,6 +81,10 @@ public record ReportedCondition(String type, String status, String reason, Strin
     return of(node, REACHABLE).status.equals(NODE_DOWN.status);
   }
 
+  static boolean showsDegraded(Node node, GrayFailure.Kind kind) {
+    return of(node, DEGRADED).reason.equals(Enums.nameOf(kind));
+  }
+
   static boolean showsNetworkFault(Node node) {
     return GrayFailure.Kind.named(of(node, DEGRADED).reason)
         .filter(kind -> !kind.isInNodeStatus())

@@ -66,6 +66,21 @@ public final class Timings {
   /** After a reboot or an update, a new canary has this long to answer. */
   public static final Duration CANARY_STARTUP_TIME = Duration.ofMinutes(1);
 
+  /** Large packets must be lost for this long, so that several observers have had their turn. */
+  public static final Duration LARGE_PACKET_GRACE = Duration.ofSeconds(12);
+
+  /** A kube-proxy whose health port is silent for less than this time may be restarting. */
+  public static final Duration PROXY_RESTART_TIME = Duration.ofSeconds(20);
+
+  /** How long a node whose kube-proxy has stopped may fail to reach a Service that has changed. */
+  public static final Duration STOPPED_PROXY_GRACE = Duration.ofSeconds(6);
+
+  /**
+   * The same for any other node. A proxy may need 45 s to notice that its API server has died, and
+   * up to a minute to watch again.
+   */
+  public static final Duration RUNNING_PROXY_GRACE = Duration.ofMinutes(2);
+
   // Diagnosis
 
   /** A port must be silent for this long, because an answer may only be late. */

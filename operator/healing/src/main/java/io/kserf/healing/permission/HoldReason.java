@@ -25,6 +25,9 @@ public enum HoldReason {
   /** The node lacks the diagnosis that the action needs. */
   NOT_DOWN(null),
 
+  /** The step would remove pods that still serve. */
+  PODS_SERVE(null),
+
   /** The action's delay has not passed. */
   DELAY(null),
 

@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.healing.diagnosis.NodeHealth;
+import io.kserf.healing.evidence.GrayFailure;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Action.ChangeCluster;
 import io.kserf.healing.permission.Action.ClaimFence;
@@ -363,6 +364,11 @@ public final class Permissions {
         && (held.reason() != HoldReason.COOLDOWN || StepDelays.hasCooldown(step))) {
       return held;
     }
+    if ((step.isIrreversible() || step.replacePods() != null) && podsStillServe(healing, node)) {
+      return new Held(
+          HoldReason.PODS_SERVE,
+          "step %s does not run while only the node's clients fail".formatted(step.title()));
+    }
     // A SerfFence is created at once, because it applies the delay and the cooldown itself.
     boolean createsFence = step.fence() != null && !healing.isDryRun();
     if (!createsFence && afterDelay(healing, index, verdict) instanceof Held held) {
@@ -372,6 +378,14 @@ public final class Permissions {
       return DRY_RUN;
     }
     return node.hasRecentEvidence(clock.instant()) ? ALLOWED : OUTDATED;
+  }
+
+  /** If a fault of the pods follows, it must last as long as if it started the healing. */
+  private boolean podsStillServe(SerfHealing healing, NodeHealth node) {
+    var cause = GrayFailure.Kind.named(healing.getSpec().cause());
+    return node.harmsOnlyClients()
+        || (cause.filter(GrayFailure.Kind::harmsOnlyClients).isPresent()
+            && !node.isAwayFor(Timings.DEGRADED_DELAY, clock.instant()));
   }
 
   private static Permission afterDelay(SerfHealing healing, int index, Diagnosed verdict) {
@@ -402,6 +416,7 @@ public final class Permissions {
             && reasonOf(after.limits()) == reasonOf(before.limits())
             && after.node().diagnosis() == healing.getSpec().diagnosis()
             && after.node().awaySince().equals(before.node().awaySince())
+            && after.node().harmsOnlyClients() == before.node().harmsOnlyClients()
             && after.node().hasRecentEvidence(clock.instant());
     return isUnchanged ? leadingExclusively() : OUTDATED;
   }

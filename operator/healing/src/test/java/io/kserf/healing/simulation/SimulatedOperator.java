@@ -352,6 +352,26 @@ final class SimulatedOperator implements PolicySet.Effects, LeaderElection.Store
     }
 
     @Override
+    public void probeEcho(
+        String agent,
+        List<String> addresses,
+        boolean large,
+        Consumer<Optional<List<String>>> then) {
+      probeFrom(agent, addresses, probe -> then.accept(probe.map(RpcAddressProbe::prompt)));
+    }
+
+    @Override
+    public void readCanaryService(Consumer<Optional<String>> then) {
+      // The simulated nodes have no kube-proxy.
+      process.after(Duration.ZERO, () -> then.accept(Optional.empty()));
+    }
+
+    @Override
+    public void applyCanaryService(int port, Consumer<Optional<String>> then) {
+      readCanaryService(then);
+    }
+
+    @Override
     public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
       request(
           () ->

@@ -23,9 +23,13 @@ final class SimulatedPodNetwork {
 
   /** The canaries as the API server lists them. A canary gets a new address after each boot. */
   List<Canary> canaries() {
-    return cluster.machines.values().stream()
-        .map(it -> new Canary(it.name, it.uid, it.uid + "/" + it.reportedBoots, it.uid + "/host"))
-        .toList();
+    return cluster.machines.values().stream().map(SimulatedPodNetwork::canaryOf).toList();
+  }
+
+  private static Canary canaryOf(SimulatedMachine machine) {
+    var pod = machine.uid + "/" + machine.reportedBoots;
+    var host = machine.uid + "/host";
+    return new Canary(machine.name, machine.uid, pod, host, pod, host);
   }
 
   /** Returns the kernel that would answer a probe; empty if a node drops the probe. */

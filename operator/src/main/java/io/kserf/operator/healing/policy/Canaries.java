@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 final class Canaries {
   static final String NAME = "kserf-canary";
   static final String NAME_LABEL = "app.kubernetes.io/name";
+  private static final int KUBE_PROXY_HEALTH_PORT = 10256;
   private static final Duration APPLY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LIST_INTERVAL = Duration.ofSeconds(5);
 
@@ -127,7 +128,10 @@ final class Canaries {
                                     pod.getSpec().getNodeName(),
                                     pod.getMetadata().getUid(),
                                     address,
-                                    withPort(pod.getStatus().getHostIP(), gossipPort)))));
+                                    withPort(pod.getStatus().getHostIP(), gossipPort),
+                                    withPort(pod.getStatus().getPodIP(), CanaryMain.ECHO_PORT),
+                                    withPort(
+                                        pod.getStatus().getHostIP(), KUBE_PROXY_HEALTH_PORT)))));
     canaries.sort(Comparator.comparing(Canary::uid));
     return List.copyOf(canaries);
   }
@@ -176,7 +180,7 @@ final class Canaries {
     return Optional.of(withPort(ip, readinessPortOf(pod).orElse(WatchedNode.POD_PROBE_PORT)));
   }
 
-  private static String withPort(String ip, int port) {
+  static String withPort(String ip, int port) {
     return (ip.contains(":") ? "[%s]:%d" : "%s:%d").formatted(ip, port);
   }
 

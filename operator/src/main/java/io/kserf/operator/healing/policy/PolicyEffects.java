@@ -35,6 +35,7 @@ import io.kserf.operator.kubernetes.BackgroundValue;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.RequestTimeout;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
+import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.protocol.RpcAddressProbe;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -69,6 +70,7 @@ final class PolicyEffects implements PolicyController.Effects {
   private final FencePreflight fences;
   private final ConnectionResets resets;
   private final Canaries canaries;
+  private final CanaryService canaryService;
   private final PolicyConditionLog conditionLog;
   private final GrayFailureReporter grayFailures;
   private final AddressProber addressProber = new AddressProber();
@@ -113,6 +115,7 @@ final class PolicyEffects implements PolicyController.Effects {
     conditionLog = new PolicyConditionLog(loop.environment().log(), policy, clock);
     resets = shared.resets();
     canaries = new Canaries(client, clock, loop.listenerFor("maintaining the canary pods"));
+    canaryService = new CanaryService(client, cluster.namespace(), Canaries.nameOf(policy));
     grayFailures = new GrayFailureReporter(policy, shared.events(), client);
     drainedNodes = new BackgroundValue<>(clock, loop.listenerFor("announcing drained nodes"));
   }
@@ -188,9 +191,34 @@ final class PolicyEffects implements PolicyController.Effects {
   @Override
   public void probeFrom(
       String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
+    requestProbe(agent, rpc -> rpc.probeAddresses(addresses), then);
+  }
+
+  @Override
+  public void probeEcho(
+      String agent, List<String> addresses, boolean large, Consumer<Optional<List<String>>> then) {
+    requestProbe(agent, rpc -> rpc.probeEcho(addresses, large), then);
+  }
+
+  private <T> void requestProbe(
+      String agent, Function<RpcClient, T> request, Consumer<Optional<T>> then) {
     loop.perform(
         "probing canary pods",
-        () -> agents().flatMap(all -> all.to(agent)).map(it -> addressProber.probe(it, addresses)),
+        () -> agents().flatMap(all -> all.to(agent)).map(it -> addressProber.probe(it, request)),
+        _ -> Optional.empty(),
+        then);
+  }
+
+  @Override
+  public void readCanaryService(Consumer<Optional<String>> then) {
+    loop.perform("reading the canaries' Service", canaryService::read, _ -> Optional.empty(), then);
+  }
+
+  @Override
+  public void applyCanaryService(int port, Consumer<Optional<String>> then) {
+    loop.perform(
+        "writing the canaries' Service",
+        () -> canaryService.apply(port),
         _ -> Optional.empty(),
         then);
   }

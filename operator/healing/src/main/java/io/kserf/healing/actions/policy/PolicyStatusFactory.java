@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** Builds the status of a SerfHealingPolicy. Pure. */
@@ -156,8 +157,9 @@ public final class PolicyStatusFactory {
               "no canary pod has answered on %s: check the pods with the label app.kubernetes.io/name=kserf-canary, and that NetworkPolicies allow their TCP port 9"
                   .formatted(Listing.ofFirst(3, network.unprobed(), ", "))));
     } else {
-      conditions.setFalse(
-          GRAY_FAILURE, "NoneFound", "the pods of %d nodes are probed".formatted(nodes));
+      var message = new StringJoiner("; ").add("the pods of %d nodes are probed".formatted(nodes));
+      network.unproven().forEach(message::add);
+      conditions.setFalse(GRAY_FAILURE, "NoneFound", message.toString());
     }
     return this;
   }

@@ -232,6 +232,7 @@ public final class StepSequence {
   private Decision hold(Held held, int index, Diagnosed verdict) {
     return switch (held.reason()) {
       case NOT_DOWN -> waitFor("NotDown", held.message(), RESYNC);
+      case PODS_SERVE -> waitFor("PodsStillServe", held.message(), POLL_INTERVAL);
       case DELAY -> waitFor("Waiting", held.message(), untilDelayEnds(index, verdict));
       case LEASE_NOT_OVERDUE -> waitFor("Waiting", held.message(), POLL_INTERVAL);
       case OUTDATED_EVIDENCE -> waitFor("InsufficientData", held.message(), POLL_INTERVAL);

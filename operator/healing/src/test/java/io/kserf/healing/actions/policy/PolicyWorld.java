@@ -322,6 +322,26 @@ final class PolicyWorld
   }
 
   @Override
+  public void probeEcho(
+      String agent, List<String> addresses, boolean large, Consumer<Optional<List<String>>> then) {
+    var probe =
+        Optional.of(podNetwork.echo(agent, addresses, large))
+            .filter(_ -> !silentAgents.contains(agent));
+    answers.add(() -> then.accept(probe));
+  }
+
+  @Override
+  public void readCanaryService(Consumer<Optional<String>> then) {
+    answers.add(() -> then.accept(podNetwork.service()));
+  }
+
+  @Override
+  public void applyCanaryService(int port, Consumer<Optional<String>> then) {
+    podNetwork.serviceAddresses.add("service:" + port);
+    readCanaryService(then);
+  }
+
+  @Override
   public void readPodAddresses(String node, Consumer<Optional<List<String>>> then) {
     answers.add(() -> then.accept(Optional.of(podNetwork.podsOn(node))));
   }
