@@ -77,10 +77,7 @@ public record NodeHealth(
     return upSince.isPresent();
   }
 
-  @Override
-  public boolean isDegraded() {
-    return degradation().isPresent();
-  }
+
 
   /** Whether the evidence has not expired. */
   public boolean hasRecentEvidence(Instant now) {
@@ -132,7 +129,7 @@ public record NodeHealth(
     return mayBeDown() || isDegraded();
   }
 
-  /** The gray failure, if it is the node's own. */
+  @Override
   public Optional<GrayFailure> degradation() {
     return grayFailure.filter(GrayFailure::degradesNode);
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param number counts the rounds
  * @param canaries the canaries of the nodes that are Ready
- * @param observers those whose agents answer and whose nodes are not degraded
+ * @param observers those whose agents answer and whose networks have no known fault
  * @param nodes the latest diagnoses, by name
  * @param healedFor the faults for which Nodes are being healed, by UID
  */

@@ -1,5 +1,6 @@
 package io.kserf.healing.evidence;
 
+import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.operator.common.resources.ClusterNode;
 
@@ -14,8 +15,10 @@ public interface KnownNode {
   /** Whether the member, the agent or the kubelet is alive. */
   boolean isUp();
 
-  /** Whether the node has a gray failure of its own. */
-  boolean isDegraded();
+/** The gray failure, if it is the node's own. */
+Optional<GrayFailure> degradation();
+
+default boolean isDegraded() { return degradation().isPresent(); }
 
   default String name() {
     return node().getMetadata().getName();

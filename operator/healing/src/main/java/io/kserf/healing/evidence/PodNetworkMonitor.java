@@ -465,7 +465,7 @@ public final class PodNetworkMonitor {
     return isInService(canary)
         && effects.reports().answers(canary.node())
         && nodes.get(canary.node()) instanceof KnownNode node
-        && !node.isDegraded();
+        && node.degradation().filter(fault -> !fault.kind().isInNodeStatus()).isEmpty();
   }
 
   /** Kubernetes itself keeps traffic away from a node that is not Ready. */

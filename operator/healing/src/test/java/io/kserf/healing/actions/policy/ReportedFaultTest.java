@@ -130,10 +130,12 @@ class ReportedFaultTest {
   void aConditionOfAllNodesStartsNoHealingAndDoesNotHinderThatOfADeadNode() {
     world.members.keySet().forEach(name -> world.setCondition(name, "KernelDeadlock", "True", ""));
     world.runFor(60);
-    world.lose("n1");
+    world.podNetwork.probesByAgent.clear();
+world.lose("n1");
     world.runFor(5);
 
     assertThat(world.attempts).containsExactly("EXECUTE cordon n1");
     assertThat(world.result().findings().lostNodes()).containsExactly("n1");
+assertThat(world.podNetwork.probesByAgent).as("the canaries are still probed").isNotEmpty();
   }
 }
