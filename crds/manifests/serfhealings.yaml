@@ -784,11 +784,25 @@ spec:
                 - "Released"
                 type: "string"
               pendingReplacements:
-                description: "Up to three of the replacements that do not work yet,\
-                  \ each as a sentence with the pod and the reason."
+                description: "The ReplicaSets whose replacement pods do not work yet."
                 items:
-                  type: "string"
-                maxItems: 3
+                  properties:
+                    message:
+                      description: "The new pod and what keeps it from working, such\
+                        \ as the scheduler's reason."
+                      type: "string"
+                    namespace:
+                      description: "The namespace of the ReplicaSet."
+                      type: "string"
+                    replicaSet:
+                      description: "The name of the ReplicaSet."
+                      type: "string"
+                  required:
+                  - "message"
+                  - "namespace"
+                  - "replicaSet"
+                  type: "object"
+                maxItems: 32
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               skippedPods:

@@ -538,8 +538,9 @@ spec:
                       \ node is unhealthy if it is unreachable, may be down, or is\
                       \ being healed. A node does not count if only its agent has\
                       \ crashed, or if it is paused, under maintenance or being removed.\
-                      \ Above the limit there is a storm: no healing starts or continues.\
-                      \ Default: 20%."
+                      \ A node that others have cordoned counts only against other\
+                      \ cordoned nodes. Above the limit there is a storm: no healing\
+                      \ starts or continues. Default: 20%."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "limits.maxUnhealthy takes a number from 1, or a percentage\

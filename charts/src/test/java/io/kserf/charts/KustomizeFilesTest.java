@@ -49,7 +49,8 @@ class KustomizeFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"serfhealingpolicy.yaml", "failover.yaml", "gray-failures.yaml", "combined.yaml"})
+  @ValueSource(
+      strings = {"serfhealingpolicy.yaml", "failover.yaml", "gray-failures.yaml", "combined.yaml"})
   void theSamplePoliciesAreCurrent(String name) throws IOException {
     assertCurrent(
         "samples/" + name, Repository.read(Rendered.CHART.resolve("files/samples/" + name)));

@@ -1,7 +1,5 @@
 package io.kserf.e2e;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -11,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ final class CloudShutdownBenchmark {
       FaultsBenchmark.installKserf(fleet);
       try (var failover = new Failover(fleet, directory)) {
         afterPowerCut(fleet, failover);
-afterShutdown(fleet, failover);
+        afterShutdown(fleet, failover);
       }
     }
   }
@@ -73,31 +73,45 @@ afterShutdown(fleet, failover);
         .await();
     failover.assertOneWriter(NODE, cut);
 
-    bootAgain(fleet, NODE);}
+    bootAgain(fleet, NODE);
+  }
 
-/** This fence starts only after the taint, so it needs the controller's next round. */
-private static void afterShutdown(Fleet fleet, Failover failover) {
-fleet.times.until("the healing has ended", fleet::isSettled);
-var node = failover.pod(POD).getSpec().getNodeName();
-var uid = failover.pod(POD).getMetadata().getUid();
-fleet.cluster.command("node", "shutdown", node);
-fleet.kubectl("wait", "--for=condition=Ready=Unknown", "--timeout=2m", "node/" + node);
-assertStaysHeld(fleet, "shut down, without the shutdown taint", () -> !failover.isOutOfService(node));
+  /** This fence starts only after the taint, so it needs the controller's next round. */
+  private static void afterShutdown(Fleet fleet, Failover failover) {
+    fleet.times.until("the healing has ended", fleet::isSettled);
+    var node = failover.pod(POD).getSpec().getNodeName();
+    var uid = failover.pod(POD).getMetadata().getUid();
+    fleet.cluster.command("node", "shutdown", node);
+    fleet.kubectl("wait", "--for=condition=Ready=Unknown", "--timeout=2m", "node/" + node);
+    assertStaysHeld(
+        fleet, "shut down, without the shutdown taint", () -> !failover.isOutOfService(node));
 
-try (var controller = Executors.newSingleThreadScheduledExecutor()) {
-var _ = controller.scheduleAtFixedRate(() -> fleet.kubectl("taint", "--overwrite", "node", node, TAINT), 0, 5, TimeUnit.SECONDS);
-fleet.times.after("first taint after an orderly shutdown").expect(RELEASED, () -> !(failover.pod(POD) instanceof Pod pod && pod.getMetadata().getUid().equals(uid))).await();
-}
-bootAgain(fleet, node);
-}
+    try (var controller = Executors.newSingleThreadScheduledExecutor()) {
+      var _ =
+          controller.scheduleAtFixedRate(
+              () -> fleet.kubectl("taint", "--overwrite", "node", node, TAINT),
+              0,
+              5,
+              TimeUnit.SECONDS);
+      fleet
+          .times
+          .after("first taint after an orderly shutdown")
+          .expect(
+              RELEASED,
+              () ->
+                  !(failover.pod(POD) instanceof Pod pod && pod.getMetadata().getUid().equals(uid)))
+          .await();
+    }
+    bootAgain(fleet, node);
+  }
 
-private static void bootAgain(Fleet fleet, String node) {
-fleet.cluster.boot(node);
-fleet.kubectl("taint", "node", node, TAINT + "-");
-fleet.times.until("the fence has ended", fleet::haveAllFencesEnded);
-}
+  private static void bootAgain(Fleet fleet, String node) {
+    fleet.cluster.boot(node);
+    fleet.kubectl("taint", "node", node, TAINT + "-");
+    fleet.times.until("the fence has ended", fleet::haveAllFencesEnded);
+  }
 
-private static void assertStaysHeld(Fleet fleet, String situation, BooleanSupplier isHeld) {
+  private static void assertStaysHeld(Fleet fleet, String situation, BooleanSupplier isHeld) {
     await("nothing is released: " + situation)
         .during(Duration.ofSeconds(6))
         .atMost(Duration.ofSeconds(30))

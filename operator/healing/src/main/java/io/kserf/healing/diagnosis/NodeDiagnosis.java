@@ -1,9 +1,9 @@
 package io.kserf.healing.diagnosis;
 
-import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.GrayFailures;
 import io.kserf.api.v1alpha1.healing.HealingEvidence;
+import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Evidence.MemberState;
@@ -35,7 +35,8 @@ import java.util.function.Predicate;
  *   <li><b>It hangs.</b> Its member has failed and Kubernetes has given up on it, even if its
  *       kernel still answers, as with a hung disk or exhausted memory.
  *   <li><b>It has shut down.</b> It has no member, is not Ready, and has not renewed its Lease for
- *       {@code evidence.rebootTimeout}. The cloud controller's shutdown taint ends that wait, if the policy accepts it.
+ *       {@code evidence.rebootTimeout}. The cloud controller's shutdown taint ends that wait, if
+ *       the policy accepts it.
  *   <li><b>Its kubelet hangs</b>, and the policy sets {@code grayFailures.hungKubelet: NodeDown}.
  * </ul>
  *
@@ -60,14 +61,15 @@ public final class NodeDiagnosis {
   private final HealingEvidence required;
   private final GrayFailures graySettings;
   private final List<HealingStep> steps;
-private final Instant now;
+  private final Instant now;
 
   private NodeDiagnosis(
       NodeHealth previous, Evidence node, SerfHealingPolicySpec policy, Instant now) {
     this.previous = node.gapEnd().map(end -> afterGap(previous, end)).orElse(previous);
     this.node = node;
     this.now = now;
-    required = policy.evidence(); steps = policy.steps();
+    required = policy.evidence();
+    steps = policy.steps();
     graySettings = policy.grayFailures();
   }
 
@@ -181,8 +183,11 @@ private final Instant now;
       return Finding.of(
           Diagnosis.REBOOTING, evidence + ", but its port has just started to answer");
     }
-    if (isStoppedByCloud()) { return findingOf(Diagnosis.NODE_DOWN, evidence + "; its cloud has shut it down", true, true); }
-if (Instants.isWithin( previous.awaySince().orElse(now), Durations.parse(required.rebootTimeout()), now)) {
+    if (isStoppedByCloud()) {
+      return findingOf(Diagnosis.NODE_DOWN, evidence + "; its cloud has shut it down", true, true);
+    }
+    if (Instants.isWithin(
+        previous.awaySince().orElse(now), Durations.parse(required.rebootTimeout()), now)) {
       return Finding.of(
           Diagnosis.REBOOTING,
           evidence + "; it has %s to come back".formatted(required.rebootTimeout()));
@@ -217,11 +222,13 @@ if (Instants.isWithin( previous.awaySince().orElse(now), Durations.parse(require
 
   // What the evidence proves
 
-/** A machine that only reboots does not get the taint. A fence checks its age separately. */
-private boolean isStoppedByCloud() {
-return !node.portAnswers() && node.node().getSpec().getTaints().stream().anyMatch(ClusterNode::isShutdownTaint)
-&& steps.stream().anyMatch(step -> step.fence() != null && step.fence().acceptShutdownTaint());
-}
+  /** A machine that only reboots does not get the taint. A fence checks its age separately. */
+  private boolean isStoppedByCloud() {
+    return !node.portAnswers()
+        && node.node().getSpec().getTaints().stream().anyMatch(ClusterNode::isShutdownTaint)
+        && steps.stream()
+            .anyMatch(step -> step.fence() != null && step.fence().acceptShutdownTaint());
+  }
 
   /** Returns what is missing before a node whose member has failed is down. */
   private Optional<String> missingEvidence(boolean isGivenUp, boolean isLeaseOverdue) {

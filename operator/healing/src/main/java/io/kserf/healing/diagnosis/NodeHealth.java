@@ -77,8 +77,6 @@ public record NodeHealth(
     return upSince.isPresent();
   }
 
-
-
   /** Whether the evidence has not expired. */
   public boolean hasRecentEvidence(Instant now) {
     return Timings.isRecent(confirmedAt.orElse(null), now);

@@ -112,7 +112,7 @@ public final class EvidenceCollector {
    * @param healedAsDown the UIDs of the Nodes that are being healed because they were down
    * @param healedAsDegraded the cause of each healing of a degraded node, by the UID of the Node
    * @param mayGetStep whether a step may still run on the Node with this UID
-   * @param isLeaving whether a Node is being removed or maintained
+   * @param isLeaving whether a Node is paused, or is being removed or maintained
    * @param investigates false in a standby, which only learns which canaries answer
    */
   public record Demand(

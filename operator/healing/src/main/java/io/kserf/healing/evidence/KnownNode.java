@@ -1,8 +1,8 @@
 package io.kserf.healing.evidence;
 
-import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.operator.common.resources.ClusterNode;
+import java.util.Optional;
 
 /** What the previous diagnosis of a node says about the evidence that is worth collecting. */
 public interface KnownNode {
@@ -15,10 +15,12 @@ public interface KnownNode {
   /** Whether the member, the agent or the kubelet is alive. */
   boolean isUp();
 
-/** The gray failure, if it is the node's own. */
-Optional<GrayFailure> degradation();
+  /** The gray failure, if it is the node's own. */
+  Optional<GrayFailure> degradation();
 
-default boolean isDegraded() { return degradation().isPresent(); }
+  default boolean isDegraded() {
+    return degradation().isPresent();
+  }
 
   default String name() {
     return node().getMetadata().getName();

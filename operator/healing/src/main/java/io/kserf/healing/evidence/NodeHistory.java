@@ -38,19 +38,21 @@ final class NodeHistory {
   /** When the kubelet accepted a connection without answering; null if it has answered since. */
   @Nullable Instant lastKubeletHang;
 
-  private final boolean isNewNode;
   private @Nullable Instant gapEnd;
   private @Nullable String bootId;
 
-  /** When the node last joined or came back; null if it was Ready when it was first seen. */
+  /** When the node last joined or came back. */
   private @Nullable Instant startedAt;
 
   /** The types of the conditions that have shown no fault at some time since then. */
   private final Set<String> cleared = new HashSet<>();
 
+  /** The types of the conditions that may still have their values from before the start. */
+  private final Set<String> inherited = new HashSet<>();
+
   NodeHistory(String uid, Instant now, boolean isNewNode) {
     this.uid = uid;
-    this.isNewNode = isNewNode;
+
     firstSeen = now;
     memberSince = now;
     ignoresMember = isNewNode;
@@ -73,14 +75,17 @@ final class NodeHistory {
    * installed.
    */
   Set<String> observeStartup(Node node, List<UnhealthyCondition> named, Instant now) {
-    boolean hasStarted =
-        bootId == null
-            ? isNewNode || !ClusterNode.isReady(node)
-            : !ClusterNode.bootId(node).equals(bootId);
+    var lastBootId = bootId;
     bootId = ClusterNode.bootId(node);
-    if (hasStarted || ClusterNode.isUnheardOf(node)) {
+    if (lastBootId == null) {
+      startedAt =
+          ClusterNode.isReady(node)
+              ? Instant.parse(node.getMetadata().getCreationTimestamp())
+              : now;
+    } else if (!bootId.equals(lastBootId) || ClusterNode.isUnheardOf(node)) {
       startedAt = now;
       cleared.clear();
+      named.forEach(condition -> inherited.add(condition.type()));
     }
     if (!Instants.isWithin(startedAt, Timings.BOOT_TIME, now)) {
       return Set.of();
@@ -90,7 +95,10 @@ final class NodeHistory {
       var condition = ReportedCondition.of(node, unhealthy.type());
       if (condition.matches(unhealthy)) {
         initial.add(unhealthy.type());
-      } else if (!condition.isAbsent() && !condition.status().equals("Unknown")) {
+        inherited.remove(unhealthy.type());
+      } else if (!inherited.contains(unhealthy.type())
+          && !condition.isAbsent()
+          && !condition.status().equals("Unknown")) {
         cleared.add(unhealthy.type());
       }
     }

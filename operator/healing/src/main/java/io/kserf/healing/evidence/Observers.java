@@ -83,11 +83,20 @@ final class Observers {
     int expected = reports.size();
     for (var report : reports.silent()) {
       var node = nodes.get(report.agent().name());
-      if (node == null || isLeaving.test(node) || isJoining(node, now)) {
+      if (node == null
+          || isLeaving.test(node)
+          || isCordonedAndShutDown(node)
+          || isJoining(node, now)) {
         expected--;
       }
     }
     return !isEmpty() && reports.answering() * 2 > expected;
+  }
+
+  /** The node is cordoned, and its member has left. In a partition, the member would fail. */
+  private boolean isCordonedAndShutDown(Node node) {
+    return Boolean.TRUE.equals(node.getSpec().getUnschedulable())
+        && memberOf(node).majority() == MemberState.ABSENT;
   }
 
   private boolean isJoining(Node node, Instant now) {

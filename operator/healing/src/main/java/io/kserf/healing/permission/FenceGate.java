@@ -3,6 +3,7 @@ package io.kserf.healing.permission;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
+import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Timings;
 import io.kserf.healing.permission.Permission.Held;
 import io.kserf.operator.common.leadership.Leadership;
@@ -52,6 +53,14 @@ record FenceGate(FenceState state, Permission byPolicy, Leadership leadership, I
         || !Instants.isOlder(state.delayStart(), after, now)) {
       return new Held(
           HoldReason.DELAY, "the node has not been down for %d s yet".formatted(after.toSeconds()));
+    }
+    // A shutdown taint can make the node count as down while its machine is starting again.
+    var rebootTimeout = verdict.policy().getSpec().evidence().rebootTimeout();
+    if (health.member() == Evidence.MemberState.ABSENT
+        && !health.isAwayFor(Durations.parse(rebootTimeout), now)) {
+      return new Held(
+          HoldReason.MAY_BE_BACK,
+          "the machine has shut down, and has %s to come back".formatted(rebootTimeout));
     }
     if (isControlPlane() && !state.quorum().isKept()) {
       return lackOfQuorum(HoldReason.QUORUM);

@@ -91,7 +91,9 @@ public final class HealingBudget {
         counted--;
       } else if (mayBeDown) {
         down.add(node);
-        if (!NodeExemption.isCordonedByOthers(node.node())) {
+        if (NodeExemption.isCordonedByOthers(node.node())) {
+          counted--;
+        } else {
           downWithoutCordon.add(node);
         }
       } else if (node.isDegraded()) {

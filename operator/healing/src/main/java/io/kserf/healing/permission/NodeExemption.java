@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.healing.diagnosis.NodeHealth;
+import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.evidence.Timings;
 import java.time.Duration;
 import java.time.Instant;
@@ -243,9 +244,14 @@ public final class NodeExemption {
     return isPaused(node.node()) || maintenanceOf(node.node(), awayFor(node, now)).isPresent();
   }
 
-  /** Whether the node is being removed or maintained. */
+  /** Whether the node is paused, or is being removed or maintained. */
   public static boolean isLeaving(Node node) {
-    return maintenanceOf(node, Duration.ZERO).isPresent();
+    return isPaused(node) || maintenanceOf(node, Duration.ZERO).isPresent();
+  }
+
+  /** An agent leaves when its machine shuts down, and fails when its machine does. */
+  static boolean wasCordonedAndShutDown(NodeHealth node) {
+    return node.member() == Evidence.MemberState.ABSENT && isCordonedByOthers(node.node());
   }
 
   private static Duration awayFor(NodeHealth node, Instant now) {

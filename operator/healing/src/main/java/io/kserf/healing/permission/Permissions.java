@@ -339,7 +339,9 @@ public final class Permissions {
               .formatted(started));
     }
     for (var other : budget.degradedHealings()) {
-      if (other.isActive() && !other.getSpec().node().uid().equals(node.uid())) {
+      // A healing that only keeps new pods away must not hold that of a node whose pods fail.
+      boolean isLessUrgent = wasStartedForClients(other) && !node.harmsOnlyClients();
+      if (other.isActive() && !other.getSpec().node().uid().equals(node.uid()) && !isLessUrgent) {
         return new Held(
             HoldReason.DEGRADED_LIMIT,
             "degraded nodes are healed one at a time, and SerfHealing %s has not finished"
@@ -364,6 +366,13 @@ public final class Permissions {
         && (held.reason() != HoldReason.COOLDOWN || StepDelays.hasCooldown(step))) {
       return held;
     }
+    if ((step.deleteMachine() != null || StepDelays.isHarmfulHook(step))
+        && NodeExemption.wasCordonedAndShutDown(node)) {
+      return new Held(
+          HoldReason.EXEMPT,
+          "a user or another tool has cordoned the node and shut it down, so step %s does not run"
+              .formatted(step.title()));
+    }
     if ((step.isIrreversible() || step.replacePods() != null) && podsStillServe(healing, node)) {
       return new Held(
           HoldReason.PODS_SERVE,
@@ -382,10 +391,16 @@ public final class Permissions {
 
   /** If a fault of the pods follows, it must last as long as if it started the healing. */
   private boolean podsStillServe(SerfHealing healing, NodeHealth node) {
-    var cause = GrayFailure.Kind.named(healing.getSpec().cause());
+
     return node.harmsOnlyClients()
-        || (cause.filter(GrayFailure.Kind::harmsOnlyClients).isPresent()
+        || (wasStartedForClients(healing)
             && !node.isAwayFor(Timings.DEGRADED_DELAY, clock.instant()));
+  }
+
+  private static boolean wasStartedForClients(SerfHealing healing) {
+    return GrayFailure.Kind.named(healing.getSpec().cause())
+        .filter(GrayFailure.Kind::harmsOnlyClients)
+        .isPresent();
   }
 
   private static Permission afterDelay(SerfHealing healing, int index, Diagnosed verdict) {

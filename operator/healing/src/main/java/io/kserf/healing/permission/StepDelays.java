@@ -48,8 +48,12 @@ public final class StepDelays {
    * for hooks that the user has declared harmful by giving them a delay.
    */
   public static boolean isHarmful(HealingStep step) {
-    return step.isIrreversible()
-        || (step.after() != null && (step.job() != null || step.webhook() != null));
+    return step.isIrreversible() || isHarmfulHook(step);
+  }
+
+  /** Such a hook may restart or replace the machine. */
+  public static boolean isHarmfulHook(HealingStep step) {
+    return step.after() != null && (step.job() != null || step.webhook() != null);
   }
 
   /** A fence has its own limits. */

@@ -11,6 +11,7 @@ import io.kserf.healing.actions.fence.FenceWorld;
 import io.kserf.healing.diagnosis.Finding;
 import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.diagnosis.NodeHealthBuilder;
+import io.kserf.healing.evidence.Evidence;
 import io.kserf.healing.permission.Permission.Held;
 import io.kserf.operator.common.leadership.Leadership;
 import java.time.Instant;
@@ -74,6 +75,15 @@ class FenceGateTest {
     assertThat(obstacle()).contains(HoldReason.LEASE_NOT_OVERDUE);
     health = Healings.lost("n1", Diagnosis.AGENT_DOWN, NOW);
     assertThat(obstacle()).contains(HoldReason.NOT_DOWN);
+  }
+
+  @Test
+  void aMachineThatHasShutDownKeepsItsTimeToReboot() {
+    health = NodeHealthBuilder.builder(health).member(Evidence.MemberState.ABSENT).build();
+    assertThat(obstacle()).contains(HoldReason.MAY_BE_BACK);
+    health =
+        NodeHealthBuilder.builder(health).awaySince(Optional.of(NOW.minusSeconds(300))).build();
+    assertThat(obstacle()).isEmpty();
   }
 
   @Test

@@ -115,6 +115,23 @@ class PermissionsTest {
     assertThat(blocker("{maxUnhealthy: 2, maxUnhealthyPerZone: 1}")).hasValue(BlockedBy.ZONE_LIMIT);
   }
 
+  @Test
+  void noStepActsOnAMachineThatWasCordonedAndShutDown() {
+    var policy =
+        Healings.policy(
+            "steps: [{taint: {}}, {fence: {}}, {after: 0s, job: {}}, {deleteMachine: {}}]");
+    down.node().getSpec().setUnschedulable(true);
+    var left = NodeHealthBuilder.builder(down).member(MemberState.ABSENT).build();
+    var verdict = Healings.verdict(policy, left, Permission.ALLOWED, left.awaySince(), NOW);
+
+    assertThat(IntStream.range(0, 4))
+        .map(
+            step ->
+                permissions.allows(
+                    new Action.RunStep(Healings.of(policy, "n0", NOW), step, verdict)))
+        .containsExactly(true, true, false, false);
+  }
+
   private static NodeHealth notReady(NodeHealth health) {
     var ready = new NodeConditionBuilder().withType("Ready").withStatus("False").build();
     health.node().getStatus().setConditions(List.of(ready));

@@ -191,22 +191,27 @@ final class PolicyEffects implements PolicyController.Effects {
   @Override
   public void probeFrom(
       String agent, List<String> addresses, Consumer<Optional<RpcAddressProbe>> then) {
-    requestProbe(agent, rpc -> rpc.probeAddresses(addresses), then);
+    requestProbe(
+        agent, rpc -> rpc.probeAddresses(addresses), then.andThen(_ -> loop.requestPass()));
   }
 
   @Override
   public void probeEcho(
       String agent, List<String> addresses, boolean large, Consumer<Optional<List<String>>> then) {
+    // These answers are many and not urgent, so they wait for the next regular pass.
     requestProbe(agent, rpc -> rpc.probeEcho(addresses, large), then);
   }
 
   private <T> void requestProbe(
       String agent, Function<RpcClient, T> request, Consumer<Optional<T>> then) {
-    loop.perform(
-        "probing canary pods",
-        () -> agents().flatMap(all -> all.to(agent)).map(it -> addressProber.probe(it, request)),
-        _ -> Optional.empty(),
-        then);
+
+    loop.thread()
+        .perform(
+            "probing canary pods",
+            () ->
+                agents().flatMap(all -> all.to(agent)).map(it -> addressProber.probe(it, request)),
+            _ -> Optional.empty(),
+            then);
   }
 
   @Override

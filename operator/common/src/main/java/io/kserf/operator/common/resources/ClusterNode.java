@@ -51,9 +51,9 @@ public record ClusterNode(
           "node.kubernetes.io/microk8s-controlplane");
 
   /** The cloud controller adds this taint to a Node whose machine is off. */
-public static final String SHUTDOWN_TAINT = "node.cloudprovider.kubernetes.io/shutdown";
+  public static final String SHUTDOWN_TAINT = "node.cloudprovider.kubernetes.io/shutdown";
 
-public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
   /** Whether a node with these labels runs an API server, etcd or Kubernetes' controllers. */
   public static boolean isControlPlane(Map<String, String> labels) {
@@ -127,9 +127,11 @@ public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
         .orElse("");
   }
 
-  public static boolean isShutdownTaint(Taint taint) { return SHUTDOWN_TAINT.equals(taint.getKey()) && "NoSchedule".equals(taint.getEffect()); }
+  public static boolean isShutdownTaint(Taint taint) {
+    return SHUTDOWN_TAINT.equals(taint.getKey()) && "NoSchedule".equals(taint.getEffect());
+  }
 
-private static boolean isTolerated(SerfClusterSpec spec, Taint taint) {
+  private static boolean isTolerated(SerfClusterSpec spec, Taint taint) {
     return TOLERATED_TAINTS.contains(taint.getKey())
         || TolerationMatcher.tolerates(
             spec.tolerations(), taint.getKey(), taint.getValue(), taint.getEffect());

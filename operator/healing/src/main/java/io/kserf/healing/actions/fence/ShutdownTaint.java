@@ -1,6 +1,5 @@
 package io.kserf.healing.actions.fence;
 
-import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerState;
 import io.kserf.healing.actions.steps.NodeMarks;
 import io.kserf.healing.evidence.Timings;
@@ -25,7 +24,6 @@ import java.util.Optional;
  * taints keep pods off the Node meanwhile.
  */
 final class ShutdownTaint {
-
 
   /** Limits the writes of the status while the fence waits for the taint. */
   private static final Duration RECORD_INTERVAL = Timings.PROOF_LIFETIME.dividedBy(3);
@@ -54,7 +52,8 @@ final class ShutdownTaint {
       if (Instants.isOlder(pass.status.untaintedTime(), RECORD_INTERVAL, now)) {
         pass.status.untaintedTime(now);
       }
-      return Optional.of("the cloud controller has not added a new taint " + ClusterNode.SHUTDOWN_TAINT);
+      return Optional.of(
+          "the cloud controller has not added a new taint " + ClusterNode.SHUTDOWN_TAINT);
     }
     if (ClusterNode.isReady(pass.node())) {
       pass.status.untaintedTime(null);
@@ -67,6 +66,7 @@ final class ShutdownTaint {
     }
     // Some clouds report a machine as shut down while it is still stopping.
     if (pass.client.verdict().filter(it -> it.node().portAnswers()).isPresent()) {
+      pass.status.untaintedTime(null);
       return Optional.of("the shutdown taint does not count while the machine answers probes");
     }
     if (Instants.isOlder(pass.status.untaintedTime(), Timings.PROOF_LIFETIME, now)) {
@@ -79,12 +79,11 @@ final class ShutdownTaint {
   /** Returns the result as the end of a sentence. The next pass sees that the taint is gone. */
   private String remove() {
     var marks = NodeMarks.of(pass.node());
-    var others = marks.taints().stream().filter(taint -> !ClusterNode.isShutdownTaint(taint)).toList();
+    var others =
+        marks.taints().stream().filter(taint -> !ClusterNode.isShutdownTaint(taint)).toList();
     return pass.client
         .writeMarks(pass.node(), new NodeMarks(marks.annotations(), others, marks.isCordoned()))
         .map(why -> ", and cannot be removed: " + why)
         .orElse(", so it was removed; the cloud controller adds it again if the machine is off");
   }
-
-
 }

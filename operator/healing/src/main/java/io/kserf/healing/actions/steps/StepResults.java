@@ -72,8 +72,8 @@ final class StepResults {
     if (step.job() != null && outcome instanceof StepOutcome.Running) {
       return false;
     }
-    boolean isHarmfulHook = StepDelays.isHarmful(step) && !step.isIrreversible();
-    return !isHarmfulHook
+
+    return !StepDelays.isHarmfulHook(step)
         || steps.stream()
             .skip(index)
             .noneMatch(later -> later.fence() != null || later.deleteMachine() != null);

@@ -1,6 +1,5 @@
 package io.kserf.healing.actions.fence;
 
-import io.kserf.operator.common.resources.ClusterNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -33,6 +32,7 @@ import io.kserf.healing.permission.Permissions;
 import io.kserf.healing.permission.Quorum;
 import io.kserf.healing.permission.Verdict.Diagnosed;
 import io.kserf.operator.common.leadership.Leadership;
+import io.kserf.operator.common.resources.ClusterNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,7 +58,8 @@ public final class FenceWorld implements Leadership {
 
   private static final SerfHealingPolicySpec POLICY = Healings.policy("{}").getSpec();
   private static final String SECRET = "verified";
-  private static final Taint SHUTDOWN = new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null);
+  private static final Taint SHUTDOWN =
+      new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null);
 
   /** The fence in the API server; null once it is gone. */
   @Nullable SerfFence stored;

@@ -63,13 +63,17 @@ class ShutdownTaintTest {
   }
 
   @Test
-  void aMachineThatIsStillStoppingIsReleasedWhenItsPortFallsSilent() {
+  void aMachineThatIsStillStoppingNeedsANewTaintAfterItsPortFallsSilent() {
     world.portAnswers = true;
     shutDownAfterTheFenceHasStarted();
     runFor(10);
     assertThat(world.log).isEmpty();
 
     world.portAnswers = false;
+    runFor(5);
+    assertThat(world.log).isEmpty();
+
+    world.runCloudController();
     runFor(1);
     assertThat(world.log).contains("pods");
   }

@@ -168,6 +168,18 @@ class EchoProbesTest {
   }
 
   @Test
+  void aStoppedProxyDoesNotHoldTheHealingOfANodeWhosePodsFail() {
+    world = new PolicyWorld(POLICY, 30);
+    world.runFor(40);
+    inject(SERVICES_UNREACHABLE, "n5");
+    world.runFor(60);
+    inject(LARGE_PACKETS_LOST, "n6");
+    world.runFor(60);
+
+    assertThat(world.attempts).containsExactly(TAINT, "EXECUTE taint a:NoSchedule n6");
+  }
+
+  @Test
   void aSmallMtuBetweenZonesBlamesNobody() {
     world = new PolicyWorld(POLICY, 30);
     for (var name : List.of("n8", "n9")) {

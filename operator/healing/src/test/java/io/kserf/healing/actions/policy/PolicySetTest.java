@@ -1,11 +1,10 @@
 package io.kserf.healing.actions.policy;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.fabric8.kubernetes.api.model.Taint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.HealingStepBuilder;
@@ -43,6 +42,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -156,13 +156,17 @@ class PolicySetTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"deleted", "leaving", "joining"})
+  @ValueSource(strings = {"deleted", "leaving", "cordoned", "joining"})
   void theSilentAgentsOfNodesThatComeOrGoDoNotCostTheMajority(String state) {
     for (var name : List.of("n2", "n3")) {
       world.silentAgents.add(name);
       world.members.remove(name);
       switch (state) {
         case "deleted" -> world.missingInWatch.add(name);
+        case "cordoned" -> {
+          world.edit(name, it -> it.getSpec().setUnschedulable(true));
+          world.setMember(name, ObservedMemberStatus.LEFT, false);
+        }
         case "leaving" ->
             world.edit(name, it -> it.getMetadata().setDeletionTimestamp(world.now.toString()));
         default ->
@@ -300,21 +304,28 @@ class PolicySetTest {
     assertAfter(11, CORDON);
   }
 
-  @ParameterizedTest @CsvSource({"true, NODE_DOWN", "false, REBOOTING"})
-void aMachineThatItsCloudHasStoppedGetsNoTimeToReboot(boolean isAccepted, Diagnosis expected) {
-world = new PolicyWorld("steps: [{fence: {acceptShutdownTaint: %s}}]".formatted(isAccepted));
-world.silence("n1");
-world.setMember("n1", ObservedMemberStatus.LEFT, false);
-world.setCondition("n1", "Ready", "Unknown", "");
-world.runFor(30);
-assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.REBOOTING);
+  @ParameterizedTest
+  @CsvSource({"true, NODE_DOWN", "false, REBOOTING"})
+  void aMachineThatItsCloudHasStoppedGetsNoTimeToReboot(boolean isAccepted, Diagnosis expected) {
+    world = new PolicyWorld("steps: [{fence: {acceptShutdownTaint: %s}}]".formatted(isAccepted));
+    world.silence("n1");
+    world.setMember("n1", ObservedMemberStatus.LEFT, false);
+    world.setCondition("n1", "Ready", "Unknown", "");
+    world.runFor(30);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.REBOOTING);
 
-world.edit("n1", it -> it.getSpec().setTaints(List.of(new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null))));
-world.runFor(1);
-assertThat(world.health("n1").diagnosis()).isEqualTo(expected);
-}
+    world.edit(
+        "n1",
+        it ->
+            it.getSpec()
+                .setTaints(
+                    List.of(new Taint("NoSchedule", ClusterNode.SHUTDOWN_TAINT, null, null))));
+    world.runFor(1);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(expected);
+  }
 
-@Test void theOperatorKeepsConnectingToTheAgentOfALostNodeWithoutAMember() {
+  @Test
+  void theOperatorKeepsConnectingToTheAgentOfALostNodeWithoutAMember() {
     world.members.remove("n1");
     world.silence("n1");
     world.runFor(10);

@@ -111,6 +111,21 @@ class ReportedFaultTest {
   }
 
   @Test
+  void aValueFromBeforeARebootDoesNotEndTheTimeToStart() {
+    world.setCondition("n5", "GpuHealthy", "True", "");
+    world.edit(
+        "n5",
+        node ->
+            node.getStatus().setNodeInfo(new NodeSystemInfoBuilder().withBootID("new").build()));
+    world.runFor(10);
+    world.setCondition("n5", "GpuHealthy", "False", "");
+    world.runFor(880);
+    assertThat(reason()).isEmpty();
+    world.runFor(20);
+    assertThat(reason()).isEqualTo("NodeCondition");
+  }
+
+  @Test
   void aCordonedNodeMayBeNotReady() {
     world.edit("n5", node -> node.getSpec().setUnschedulable(true));
     world.setCondition("n5", "Ready", "False", "");
@@ -131,11 +146,11 @@ class ReportedFaultTest {
     world.members.keySet().forEach(name -> world.setCondition(name, "KernelDeadlock", "True", ""));
     world.runFor(60);
     world.podNetwork.probesByAgent.clear();
-world.lose("n1");
+    world.lose("n1");
     world.runFor(5);
 
     assertThat(world.attempts).containsExactly("EXECUTE cordon n1");
     assertThat(world.result().findings().lostNodes()).containsExactly("n1");
-assertThat(world.podNetwork.probesByAgent).as("the canaries are still probed").isNotEmpty();
+    assertThat(world.podNetwork.probesByAgent).as("the canaries are still probed").isNotEmpty();
   }
 }
