@@ -65,6 +65,20 @@ coredns() {
 
 build_coredns() { go_build "coredns $COREDNS" coredns "$work/out/coredns" . && runs "$work/out/coredns" "CoreDNS-$COREDNS" -version; }
 
+nats() {
+  local entry
+  open_cache || return 1
+  entry=$cache/nats-$platform-$(cache_key nats/go.mod nats/main.go)
+  cached nats "$entry" nats-server build_nats || unavailable "nats $NATS" "$(go_advice)" || return 1
+  echo "nats=$entry"
+}
+
+build_nats() {
+  go_build nats-client nats "$work/out/nats-client" . &&
+    go_build "nats-server $NATS" nats "$work/out/nats-server" github.com/nats-io/nats-server/v2 &&
+    runs "$work/out/nats-server" "$NATS" --version
+}
+
 serf() {
   local file
   if [[ -n ${KSERF_SERF:-} ]]; then

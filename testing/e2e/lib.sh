@@ -1,4 +1,4 @@
-# Shared by cluster, database, machine, switch and node. Sourced, not run.
+# Shared by cluster, database, store, machine, switch and node. Sourced, not run.
 # shellcheck shell=bash disable=SC2034
 
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

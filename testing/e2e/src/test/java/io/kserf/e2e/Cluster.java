@@ -59,6 +59,11 @@ interface Cluster extends AutoCloseable {
     throw cannot("it has no disks for tests");
   }
 
+  /** Runs {@code testing/e2e/store}, and returns when the servers are ready. */
+  default void startStore() {
+    throw cannot("its nodes' containerd is out of reach");
+  }
+
   default void cutPower(String node) {
     throw cannot("its nodes keep their power");
   }

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -128,6 +129,10 @@ final class Drill implements AutoCloseable {
   /** The node that the next fault hits. */
   String failingNode() {
     return nodes.failing;
+  }
+
+  RequestLog log(Workload workload) {
+    return Objects.requireNonNull(logs.get(workload));
   }
 
   private void startClient(Workload workload, RequestLog log) {

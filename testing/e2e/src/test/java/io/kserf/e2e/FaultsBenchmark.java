@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,14 +33,15 @@ final class FaultsBenchmark {
   /** The nodes that fail run no control plane and no operator. The other benchmarks cover those. */
   static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
 
-  private static final Set<Workload> WORKLOADS =
-      EnumSet.range(Workload.REPLICAS, Workload.DATABASE);
+  private static final Set<Workload> WORKLOADS = EnumSet.range(Workload.REPLICAS, Workload.STORE);
 
   @Test
   void noWorkloadLosesMoreWithKserf(@TempDir Path directory)
       throws IOException, InterruptedException {
     var faults = selected(NodeFault.values(), "faults.only");
-    var workloads = selected(WORKLOADS.toArray(Workload[]::new), "faults.workloads");
+    var workloads =
+        new ArrayList<>(selected(WORKLOADS.toArray(Workload[]::new), "faults.workloads"));
+    boolean hasStore = workloads.remove(Workload.STORE) && faults.contains(Store.FAULT);
     assumeFalse(faults.isEmpty());
     assertThat(Repository.path("deploy/samples").resolve(SAMPLE)).as("-Dfaults.sample").exists();
     var board =
@@ -47,28 +50,11 @@ final class FaultsBenchmark {
             : new Scoreboard();
     try (var fleet = Fleet.withoutKserf(5)) {
       installKserf(fleet);
-      try (var bmcs = new Bmcs(fleet, directory);
-          var drill = new Drill(fleet, NODES, workloads)) {
-        if (workloads.contains(Workload.DATABASE)) {
-          // By default, an isolated primary rejoins as a standby only after three minutes.
-          drill.database.setSmartShutdownTimeout(0);
-        }
-        for (var fault : faults) {
-          var before = bmcs.log();
-          for (int run = 0; run < RUNS; run++) {
-            measure(drill, fault, board);
-          }
-          assertThat(bmcs.log())
-              .as("no machine is switched after: " + fault.description)
-              .isEqualTo(before);
-        }
-
-        for (var fault : faults) {
-          while (board.cells(fault).stream()
-              .anyMatch(cell -> cell.needsAnotherRun() && workloads.contains(cell.workload()))) {
-            measure(drill, fault, board);
-          }
-        }
+      if (!workloads.isEmpty()) {
+        measureAll(fleet, faults, workloads, board, directory);
+      }
+      if (hasStore) {
+        measureStore(fleet, board);
       }
     }
     System.out.printf(
@@ -88,6 +74,57 @@ final class FaultsBenchmark {
     fleet.installKserf("--set=operator.nodeSelector.runs=operator");
   }
 
+  private static void measureAll(
+      Fleet fleet,
+      List<NodeFault> faults,
+      List<Workload> workloads,
+      Scoreboard board,
+      Path directory)
+      throws IOException, InterruptedException {
+    try (var bmcs = new Bmcs(fleet, directory);
+        var drill = new Drill(fleet, NODES, workloads)) {
+      if (workloads.contains(Workload.DATABASE)) {
+        // By default, an isolated primary rejoins as a standby only after three minutes.
+        drill.database.setSmartShutdownTimeout(0);
+      }
+      for (var fault : faults) {
+        var before = bmcs.log();
+        for (int run = 0; run < RUNS; run++) {
+          measure(drill, fault, board);
+        }
+        assertThat(bmcs.log())
+            .as("no machine is switched after: " + fault.description)
+            .isEqualTo(before);
+      }
+
+      for (var fault : faults) {
+        while (needsAnotherRun(board, fault, workloads)) {
+          measure(drill, fault, board);
+        }
+      }
+    }
+  }
+
+  private static void measureStore(Fleet fleet, Scoreboard board)
+      throws IOException, InterruptedException {
+    try (var store = new Store(fleet)) {
+      for (int run = 0;
+          run < RUNS || needsAnotherRun(board, Store.FAULT, List.of(Workload.STORE));
+          run++) {
+        for (var sample : List.of(Optional.<String>empty(), Optional.of(Store.SAMPLE))) {
+          board.add(Store.FAULT, sample.isPresent(), Map.of(Workload.STORE, store.measure(sample)));
+        }
+        save(board);
+      }
+    }
+  }
+
+  private static boolean needsAnotherRun(
+      Scoreboard board, NodeFault fault, List<Workload> workloads) {
+    return board.cells(fault).stream()
+        .anyMatch(cell -> cell.needsAnotherRun() && workloads.contains(cell.workload()));
+  }
+
   private static void measure(Drill drill, NodeFault fault, Scoreboard board)
       throws IOException, InterruptedException {
     for (var sample : List.of(Optional.<String>empty(), Optional.of(SAMPLE))) {
@@ -96,6 +133,10 @@ final class FaultsBenchmark {
       board.add(fault, sample.isPresent(), drill.measure(sample, fault));
     }
     System.out.print(Scoreboard.rows(board.cells(fault)));
+    save(board);
+  }
+
+  private static void save(Scoreboard board) throws IOException {
     Files.createDirectories(RESULTS);
     Files.writeString(RUNS_FILE, board.toCsv());
     Files.writeString(

@@ -127,6 +127,11 @@ final class NamespaceCluster implements Cluster {
   }
 
   @Override
+  public void startStore() {
+    run(process("store", List.of()));
+  }
+
+  @Override
   public void cutPower(String node) {
     run("node", "kill", node);
   }

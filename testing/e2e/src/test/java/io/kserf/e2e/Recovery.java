@@ -17,12 +17,13 @@ import java.util.TreeMap;
  */
 record Recovery(Downtime downtime, int lostWrites, int staleWrites, double load) {
   /**
-   * The longest time without a successful request.
+   * The time for which a client was not served.
    *
    * @param ended false if the client was still not served when the run ended, so that the time is a
    *     lower bound
    */
   record Downtime(double seconds, boolean ended) {
+    /** The longest time without a successful request. */
     static Downtime of(List<Request> requests, Instant from, Instant to) {
       var served =
           requests.stream()
@@ -31,6 +32,20 @@ record Recovery(Downtime downtime, int lostWrites, int staleWrites, double load)
       return new Downtime(
           Losses.of(served, from, to, 0).longestGap(),
           served.stream().anyMatch(request -> request.end() > to.minusSeconds(2).toEpochMilli()));
+    }
+
+    /**
+     * The time until the last failed request started, even if other requests succeeded meanwhile.
+     */
+    static Downtime untilLastFailure(List<Request> requests, Instant from, Instant to) {
+      long last =
+          requests.stream()
+              .filter(request -> !request.succeeded())
+              .mapToLong(Request::start)
+              .max()
+              .orElse(from.toEpochMilli());
+      return new Downtime(
+          (last - from.toEpochMilli()) / 1e3, last < to.minusSeconds(2).toEpochMilli());
     }
 
     /** The median is a lower bound if it could grow with the runs that have not ended. */

@@ -31,4 +31,18 @@ class RecoveryTest {
     assertThat(Downtime.median(List.of(unfinished, finished))).hasToString("more than 14.0 s");
     assertThat(Downtime.median(List.of(unfinished, finished, finished))).hasToString("19.0 s");
   }
+
+  @Test
+  void requestsFailUntilTheLastFailureStartsAlthoughOthersSucceed() {
+    var requests =
+        List.of(
+            new Request(1000, 1010, true, 0),
+            new Request(3800, 13_800, false, 0),
+            new Request(3900, 3910, true, 0));
+
+    assertThat(Downtime.untilLastFailure(requests, Instant.EPOCH, Instant.ofEpochSecond(20)))
+        .hasToString("3.8 s");
+    assertThat(Downtime.untilLastFailure(requests, Instant.EPOCH, Instant.ofEpochSecond(4)))
+        .hasToString("more than 3.8 s");
+  }
 }

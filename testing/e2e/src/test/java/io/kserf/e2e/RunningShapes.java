@@ -46,7 +46,7 @@ final class RunningShapes implements AutoCloseable {
   private final Fleet fleet;
   private final String namespace = "shapes-" + Instant.now().getEpochSecond();
   private final SharedIndexInformer<Pod> informer;
-  private final List<Process> clients = new ArrayList<>();
+  private final HttpClients clients;
   private final Map<Shape, RequestLog> logs = new EnumMap<>(Shape.class);
 
   /** Each pod as it was when it became ready, by UID. Other pods have nothing to lose. */
@@ -56,6 +56,7 @@ final class RunningShapes implements AutoCloseable {
 
   RunningShapes(Fleet fleet) {
     this.fleet = fleet;
+    clients = new HttpClients(fleet, namespace);
     kubectl("create", "namespace", namespace);
     informer = fleet.api.pods().inNamespace(namespace).inform(new ReadinessRecorder());
   }
@@ -73,7 +74,7 @@ final class RunningShapes implements AutoCloseable {
     kubectl("patch", "cronjob/cron-job", "--subresource=status", "--type=merge", "-p", missedRun);
     awaitEach(ALL, "is ready on " + FAILING, this::isOnFailingNode);
     for (var shape : WITH_CLIENT) {
-      startClient(shape);
+      logs.put(shape, clients.start(shape.toString()));
     }
     awaitEach(WITH_CLIENT, "answers", shape -> !answered(shape).isEmpty());
 
@@ -106,19 +107,6 @@ final class RunningShapes implements AutoCloseable {
             "patch", object.getKind(), object.getMetadata().getName(), "--type=merge", "-p", patch);
       }
     }
-  }
-
-  private void startClient(Shape shape) {
-    var service = fleet.api.services().inNamespace(namespace).withName(shape.toString()).require();
-    var address = service.getSpec().getClusterIP();
-    var target = (address.contains(":") ? "[%s]:8080" : "%s:8080").formatted(address);
-    var file = fleet.cluster.disk(namespace + "-" + shape);
-    var output = fleet.cluster.disk(namespace + "-" + shape + ".log");
-    var command =
-        List.of(
-            fleet.cluster.helper().toString(), "call", "http-checksum", target, file.toString());
-    clients.add(fleet.cluster.startOn(FaultsBenchmark.NODES.client(), output, command));
-    logs.put(shape, new RequestLog(file));
   }
 
   void purge(String name) {
@@ -273,7 +261,7 @@ final class RunningShapes implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.forEach(Process::destroy);
+    clients.close();
     try (informer) {
       // The namespace controller would start to delete the pods only after several seconds.
       kubectl("delete", "namespace", namespace, "--wait=false");

@@ -15,6 +15,8 @@ enum Workload {
   DNS("DNS", "dns", "kubernetes"),
   KEPT("kept connections", "kept-http", "replicas"),
   DATABASE("database writes", "postgres", "db-rw"),
+  /** Runs apart from the other workloads: see {@link Store}. */
+  STORE("NATS, with resets", "nats", "nats"),
   /** The only client that waits without a limit, for connections and for answers. */
   POOL("database writes without timeouts", "postgres-without-timeouts", "db-rw"),
   /** The client runs on the failing node, so it still reaches a primary that is cut off. */
@@ -35,7 +37,7 @@ enum Workload {
   }
 
   boolean writes() {
-    return kind.startsWith("postgres");
+    return this == STORE || kind.startsWith("postgres");
   }
 
   boolean hasClientOnFailingNode() {
