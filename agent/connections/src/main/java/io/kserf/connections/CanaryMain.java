@@ -1,7 +1,6 @@
 package io.kserf.connections;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -9,6 +8,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.concurrent.Semaphore;
 
 /**
  * {@code kserf canary}, which the operator starts to hold an address in each node's pod network.
@@ -28,7 +28,11 @@ public final class CanaryMain {
     try (var server = ServerSocketChannel.open()) {
       serve(server.bind(new InetSocketAddress(ECHO_PORT)));
     } catch (IOException e) {
-      throw new UncheckedIOException("the canary cannot serve TCP port " + ECHO_PORT, e);
+      // The other probes need only the pod's address. In the playground, pods share their ports.
+      System.err.printf(
+          "the canary cannot serve TCP port %d, so it only holds its address: %s%n",
+          ECHO_PORT, e.getMessage());
+      new Semaphore(0).acquireUninterruptibly();
     }
   }
 

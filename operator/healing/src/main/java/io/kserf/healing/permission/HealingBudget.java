@@ -34,7 +34,8 @@ public final class HealingBudget {
 
   private final SerfHealingPolicy policy;
   private final HealingLimits limits;
-  private int counted;
+  private final int selected;
+  private int away;
   private final Instant now;
   private final List<SerfHealing> healings;
 
@@ -84,15 +85,15 @@ public final class HealingBudget {
             .filter(HealingBudget::isActiveForDownNode)
             .map(healing -> healing.getSpec().node().uid())
             .collect(Collectors.toSet());
-    counted = selected;
+    this.selected = selected;
     for (var node : nodes) {
       boolean mayBeDown = node.mayBeDown() || beingHealed.contains(node.uid());
       if ((mayBeDown || node.isDegraded()) && NodeExemption.isAwayOnPurpose(node, now)) {
-        counted--;
+        away++;
       } else if (mayBeDown) {
         down.add(node);
         if (NodeExemption.isCordonedByOthers(node.node())) {
-          counted--;
+          away++;
         } else {
           downWithoutCordon.add(node);
         }
@@ -110,6 +111,11 @@ public final class HealingBudget {
     return healings.stream().filter(healing -> healing.belongsTo(policy));
   }
 
+  /** The number of unhealthy nodes that are cordoned or away on purpose. */
+  public int away() {
+    return away;
+  }
+
   public int unhealthy() {
     return downWithoutCordon.total + degraded;
   }
@@ -119,7 +125,8 @@ public final class HealingBudget {
     var text = limits.maxUnhealthy().getStrVal();
     return text == null
         ? limits.maxUnhealthy().getIntVal()
-        : Math.max(1, Math.ceilDiv(counted * Integer.parseInt(text.replace("%", "")), 100));
+        : Math.max(
+            1, Math.ceilDiv((selected - away) * Integer.parseInt(text.replace("%", "")), 100));
   }
 
   /**
@@ -131,12 +138,12 @@ public final class HealingBudget {
   }
 
   public String summary() {
-    return summary(unhealthy());
-  }
-
-  String summary(int unhealthy) {
-    return "%d of %d nodes are unhealthy, and the limit is %d"
-        .formatted(unhealthy, counted, maxUnhealthy());
+    var summary =
+        "%d of %d nodes are unhealthy, and the limit is %d"
+            .formatted(unhealthy(), selected - away, maxUnhealthy());
+    return away == 0
+        ? summary
+        : summary + "; nodes that are cordoned or away on purpose: %d".formatted(away);
   }
 
   /** Counts a healing that starts now. */

@@ -291,7 +291,7 @@ public final class Permissions {
     var down = budget.downBeside(node);
     int unhealthy = down.total() + (node.diagnosis() == Diagnosis.DEGRADED ? budget.degraded() : 0);
     if (unhealthy > budget.maxUnhealthy()) {
-      return new Held(HoldReason.STORM, budget.summary(unhealthy));
+      return new Held(HoldReason.STORM, budget.summary());
     }
     int inZone = down.in(node.zone());
     var limit = budget.policy().limits().maxUnhealthyPerZone();

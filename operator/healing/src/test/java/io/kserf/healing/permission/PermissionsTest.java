@@ -88,7 +88,9 @@ class PermissionsTest {
     nodes.add(Healings.lost("n5", Diagnosis.NODE_DOWN, NOW));
     mark.accept(nodes.getLast().node());
 
-    assertThat(budget("{}").summary()).isEqualTo("1 of 5 nodes are unhealthy, and the limit is 1");
+    assertThat(budget("{}").summary())
+        .isEqualTo(
+            "1 of 5 nodes are unhealthy, and the limit is 1; nodes that are cordoned or away on purpose: 1");
     assertThat(blocker("{maxUnhealthyPerZone: 1}")).isEmpty();
   }
 

@@ -154,7 +154,7 @@ public final class PolicyStatusFactory {
           GRAY_FAILURE,
           "CanariesMissing",
           canaryProblem.orElse(
-              "no canary pod has answered on %s: check the pods with the label app.kubernetes.io/name=kserf-canary, and that NetworkPolicies allow their TCP port 9"
+              "no canary pod has answered on %s: check the pods with the label app.kubernetes.io/name=kserf-canary, and that NetworkPolicies allow their TCP ports 9 and 9750"
                   .formatted(Listing.ofFirst(3, network.unprobed(), ", "))));
     } else {
       var message = new StringJoiner("; ").add("the pods of %d nodes are probed".formatted(nodes));
@@ -244,29 +244,39 @@ public final class PolicyStatusFactory {
         problems.isEmpty() ? goodMessage : String.join("; ", problems));
   }
 
-  /**
-   * The agents that survive a failure must be a majority, and at least {@code
-   * evidence.minObservers}.
-   */
   private Optional<Problem> whyItNeverHeals(Findings findings) {
     if (findings.byName().isEmpty()) {
       return Optional.of(Problem.temporary("NoNodesSelected", "no node matches spec.nodeSelector"));
     }
+    return lackOfAgents(findings, 0);
+  }
+
+  /**
+   * The agents that survive a failure must be a majority, and at least {@code
+   * evidence.minObservers}.
+   *
+   * @param away the number of agents that do not count
+   */
+  private Optional<Problem> lackOfAgents(Findings findings, int away) {
     int needed = Math.max(3, policy.getSpec().evidence().minObservers() + 1);
     // The pod of a dead node's agent may have been deleted, but its member is still listed.
     int members = findings.byName().size() - findings.count(Evidence.MemberState.ABSENT);
-    return Math.max(findings.cluster().agents(), members) >= needed
+    return Math.max(findings.cluster().agents(), members) - away >= needed
         ? Optional.empty()
         : Optional.of(
             Problem.temporary(
                 "TooFewAgents",
-                "the SerfCluster has %d agents, but healing needs at least %d: when a node fails, the remaining agents must be a majority, and at least as many as evidence.minObservers"
-                    .formatted(findings.cluster().agents(), needed)));
+                "the SerfCluster has %d agents in service, but healing needs at least %d: when a node fails, the remaining agents must be a majority, and at least as many as evidence.minObservers"
+                    .formatted(Math.max(0, findings.cluster().agents() - away), needed)));
   }
 
   private Optional<Problem> whyItDoesNotHealNow(PolicyController.Result result) {
     if (result.permission() instanceof Held held) {
       return Optional.of(Problem.temporary(Enums.nameOf(held.reason()), held.message()));
+    }
+    var lack = lackOfAgents(result.findings(), result.budget().away());
+    if (lack.isPresent()) {
+      return lack;
     }
     var cluster = result.findings().cluster();
     if (cluster.insufficientData().isPresent()) {

@@ -139,6 +139,19 @@ class PolicySetTest {
   }
 
   @Test
+  void theStatusSaysIfARemovalHasLeftTooFewAgents() {
+    world = new PolicyWorld(SPEC, 3);
+    world.edit("n1", node -> node.getMetadata().setDeletionTimestamp(world.now.toString()));
+    world.lose("n1");
+    world.runFor(10);
+
+    var status =
+        new PolicyStatusFactory(world.policy, world.now)
+            .of(world.result(), Optional.empty(), List.of(), List.of(), List.of());
+    assertThat(status.condition("HealingAllowed").orElseThrow().reason()).isEqualTo("TooFewAgents");
+  }
+
+  @Test
   void aFalseAlarmLengthensTheRequiredSilence() {
     world.setMember("n1", ObservedMemberStatus.ALIVE, true);
     assertUntouchedFor(2);
