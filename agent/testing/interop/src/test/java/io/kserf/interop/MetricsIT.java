@@ -33,6 +33,8 @@ class MetricsIT {
 
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
+  private static final int MAX_LEAVES = 5;
+
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 
   private AgentPeer agent(String name, Binary binary, StatsdServer statsd) throws IOException {
@@ -72,6 +74,12 @@ class MetricsIT {
       third.join(ours);
       awaitAllAlive(theirs, ours, third);
       causeWhatIsCounted(theirs, ours, third);
+      // If the member's death overtakes its intent to leave, serf counts a failure instead.
+      for (int i = 0;
+          i < MAX_LEAVES && !(hasCountedLeave(atTheirs) && hasCountedLeave(atOurs));
+          i++) {
+        joinAndLeave(cluster.library("leaving-" + i), theirs, ours);
+      }
 
       // Queues are measured every 30 s.
       await("the same names")
@@ -100,9 +108,19 @@ class MetricsIT {
     third.restart();
     third.join(theirs);
     awaitAllAlive(theirs, ours, third);
-    third.leave();
-    awaitStatus(theirs, third, "left");
-    awaitStatus(ours, third, "left");
+  }
+
+  private static void joinAndLeave(LibraryPeer member, AgentPeer theirs, AgentPeer ours) {
+    member.join(theirs);
+    awaitStatus(theirs, member, "alive");
+    awaitStatus(ours, member, "alive");
+    member.leave();
+    awaitStatus(theirs, member, "left");
+    awaitStatus(ours, member, "left");
+  }
+
+  private static boolean hasCountedLeave(StatsdServer server) {
+    return server.kinds().containsKey("serf-agent.serf.member.left");
   }
 
   @Test
