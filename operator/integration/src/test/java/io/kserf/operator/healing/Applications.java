@@ -75,7 +75,7 @@ final class Applications {
         apiVersion: v1
         kind: Service
         metadata: {name: %1$s, namespace: %2$s}
-        spec: {clusterIP: None, %3$s}
+        spec: {ports: [{port: 80}], %3$s}
         ---
         apiVersion: discovery.k8s.io/v1
         kind: EndpointSlice
