@@ -1,9 +1,11 @@
 package io.kserf.operator.kubernetes.apiserver;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,13 @@ public final class UrgentRequests {
         return ended.get();
       } catch (ExecutionException e) {
         failed++;
+        // A write can conflict with another attempt of itself, whose answer is still on its way.
+        for (int open = started - failed; open > 0 && isConflict(e.getCause()); open--) {
+          var other = attempts.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+          if (other != null && other.state() == Future.State.SUCCESS) {
+            return other.resultNow();
+          }
+        }
         if (failed == ATTEMPTS || !isTransient(e.getCause())) {
           throw e.getCause() instanceof RuntimeException cause
               ? cause
@@ -67,6 +76,11 @@ public final class UrgentRequests {
         Thread.sleep(PAUSE_AFTER_FAILURE);
       }
     }
+  }
+
+  private static boolean isConflict(@Nullable Throwable failure) {
+    return failure instanceof KubernetesClientException refusal
+        && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT;
   }
 
   private static boolean isTransient(@Nullable Throwable failure) {
