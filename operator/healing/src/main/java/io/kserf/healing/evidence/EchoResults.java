@@ -42,7 +42,7 @@ final class EchoResults {
   private static final class History {
     final Canary canary;
     @Nullable Instant lastPass;
-    Instant lastRepeatedFailure = Instant.MIN;
+    @Nullable Instant lastRepeatedFailure;
 
     /** Whether the node was blamed, and has not passed since. It gets no second grace period. */
     boolean wasBlamed;
@@ -209,8 +209,8 @@ final class EchoResults {
     return Optional.ofNullable(histories.get(node)).map(it -> it.lastPass);
   }
 
-  /** Returns {@link Instant#MIN} if the probe has never failed twice in a row. */
-  Instant lastRepeatedFailure(String node) {
-    return histories.get(node) instanceof History it ? it.lastRepeatedFailure : Instant.MIN;
+  /** Empty if the probe has never failed twice in a row. */
+  Optional<Instant> lastRepeatedFailure(String node) {
+    return Optional.ofNullable(histories.get(node)).map(it -> it.lastRepeatedFailure);
   }
 }

@@ -32,9 +32,12 @@ public record GrayFailure(Kind kind, String message, List<String> silentAddresse
     /** This node cannot reach the pods of most other nodes, but they reach its pods. */
     BAD_OBSERVER;
 
+    /** The name in the API, which is compared for every canary in every round of probes. */
+    final String reason = Enums.nameOf(this);
+
     /** Returns the kind that has this name in the API; empty if there is none. */
     public static Optional<Kind> named(@Nullable String name) {
-      return Arrays.stream(values()).filter(kind -> Enums.nameOf(kind).equals(name)).findAny();
+      return Arrays.stream(values()).filter(kind -> kind.reason.equals(name)).findAny();
     }
 
     /** Whether the Node's status shows this fault and its end. Probes show all other faults. */

@@ -181,8 +181,10 @@ public final class PodNetworkMonitor {
       }
       rounds++;
     }
-    var widespread = Optional.of(widespreadMessage).filter(_ -> now.isBefore(widespreadUntil));
-    if (mayInvestigate(now)) {
+    Optional<String> widespread = Optional.empty();
+    if (now.isBefore(widespreadUntil)) {
+      widespread = Optional.of(widespreadMessage);
+    } else if (leads) {
       var echo = echoes.conclude(quorum(), widespreadLimit());
       widespread = echo.widespread();
       echo.failures()
@@ -222,14 +224,14 @@ public final class PodNetworkMonitor {
     if (failedEcho.isPresent()) {
       // The node has answered the control of that probe.
       hostSilentFrom =
-          Optional.of(failedEcho.get().lastRepeatedFailure(name).plus(Timings.EVIDENCE_LIFETIME));
+          failedEcho.get().lastRepeatedFailure(name).map(it -> it.plus(Timings.EVIDENCE_LIFETIME));
     }
     var lastAnswer = Optional.ofNullable(lastAnswers.get(uid));
     var lastMiss = lastRepeatedMisses.getOrDefault(uid, investigatingSince);
     var proof = healedFor.flatMap(echoes::resultsOf);
     if (proof.isPresent()) {
       lastAnswer = proof.get().lastPass(name);
-      lastMiss = Instants.later(lastMiss, proof.get().lastRepeatedFailure(name));
+      lastMiss = Instants.later(lastMiss, proof.get().lastRepeatedFailure(name).orElse(lastMiss));
     }
     return new Evidence.PodNetwork(
         failure, hostSilentFrom, lastAnswer, Instants.later(investigatingSince, lastMiss), !leads);

@@ -82,7 +82,7 @@ public record ReportedCondition(String type, String status, String reason, Strin
   }
 
   static boolean showsDegraded(Node node, GrayFailure.Kind kind) {
-    return of(node, DEGRADED).reason.equals(Enums.nameOf(kind));
+    return of(node, DEGRADED).reason.equals(kind.reason);
   }
 
   static boolean showsNetworkFault(Node node) {

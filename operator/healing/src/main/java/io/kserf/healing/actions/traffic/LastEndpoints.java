@@ -73,8 +73,8 @@ public final class LastEndpoints {
     var lostPods = new ArrayList<LostPod>();
     var served = new HashSet<Route>();
     for (var slice : slices) {
+      var routes = routesOf(slice);
       for (var endpoint : endpointsOf(slice)) {
-        var routes = routesOf(slice);
         if (endpoint.getNodeName() == null || !lost.contains(endpoint.getNodeName())) {
           served.addAll(isReady(endpoint) ? routes : List.of());
         } else if (podOf(endpoint) instanceof String uid) {
