@@ -81,8 +81,8 @@ healing:
     # Changes to the sample's spec, such as `mode: Enforce`. The samples are in mode Observe.
     spec: {}
 
-configMapRefresh:
-  # Whether changed ConfigMaps reach the pods of SerfHandlers in seconds instead of minutes. Grants the operator permission to set one annotation on pods.
+reload:
+  # Whether SerfClusters may enable `spec.reloader`. Grants the operator permissions to annotate pods, and to run pods that can access all pods' volumes and signal processes.
   enabled: false
 
 monitoring:
@@ -96,8 +96,8 @@ networkPolicy:
   enabled: false
   # The TCP ports of the API server: those of the Service `kubernetes` and of its endpoints.
   apiServerPorts: [443, 6443]
-  # The TCP ports on the nodes: each SerfCluster's `spec.ports.rpc` and `spec.ports.resetConnections`.
-  agentPorts: [7373, 9748]
+  # The TCP ports on the nodes: each SerfCluster's `spec.ports.rpc`, `spec.ports.resetConnections` and `spec.ports.reloader`.
+  agentPorts: [7373, 9748, 9749]
   # The NetworkPolicy peers that may read the operator's metrics. If empty, all may.
   metricsFrom: []
   # Extra egress rules, for example for webhooks, BMCs, and the members of a SerfCluster with `spec.spectate`.

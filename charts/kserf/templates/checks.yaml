@@ -37,6 +37,9 @@
 {{- if and .Values.watchNamespaces (not (has $namespace .Values.watchNamespaces)) }}
 {{- fail (printf "the operator would not manage SerfCluster %s in namespace %s: add %s to watchNamespaces, or set cluster.namespace to one of %s" .Values.cluster.name $namespace $namespace (join ", " .Values.watchNamespaces)) }}
 {{- end }}
+{{- if and ((.Values.cluster.spec).reloader).enabled .Values.rbac.create (not .Values.reload.enabled) }}
+{{- fail "cluster.spec.reloader needs more permissions: set reload.enabled=true" }}
+{{- end }}
 {{- with include "kserf.refusesAgents" . }}
 {{- fail (printf "namespace %s enforces Pod Security level %s, which refuses agents as they use the host's network: kubectl label namespace %s pod-security.kubernetes.io/enforce=privileged --overwrite, or set cluster.namespace to another" $namespace . $namespace) }}
 {{- end }}

@@ -20,11 +20,11 @@ metadata:
 {{- else }}
 {{- include "kserf.roles" (dict "root" . "file" "base.yaml" "namespace" $namespace) }}
 {{- end }}
-{{- if .Values.configMapRefresh.enabled }}
+{{- if .Values.reload.enabled }}
 {{- range .Values.watchNamespaces }}
-{{- include "kserf.roles" (dict "root" $ "file" "configmap-refresh.yaml" "namespace" . "namespaced" true) }}
+{{- include "kserf.roles" (dict "root" $ "file" "reload.yaml" "namespace" . "namespaced" true) }}
 {{- else }}
-{{- include "kserf.roles" (dict "root" $ "file" "configmap-refresh.yaml" "namespace" $namespace) }}
+{{- include "kserf.roles" (dict "root" $ "file" "reload.yaml" "namespace" $namespace) }}
 {{- end }}
 {{- end }}
 {{- if .Values.healing.enabled }}

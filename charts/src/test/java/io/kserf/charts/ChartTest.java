@@ -85,7 +85,7 @@ class ChartTest {
             .get("NetworkPolicy kserf-system/kserf-operator");
 
     assertThat(policy.at("/spec/egress").findValuesAsText("port"))
-        .containsExactly("53", "53", "443", "6443", "7373", "9748", "623");
+        .containsExactly("53", "53", "443", "6443", "7373", "9748", "9749", "623");
     assertThat(policy.at("/spec/ingress").findValuesAsText("port")).containsExactly("8080");
   }
 

@@ -41,7 +41,7 @@ class KustomizeFilesTest {
 
   /** The chart's role files are copied instead of rendered, so that they keep their comments. */
   @ParameterizedTest
-  @ValueSource(strings = {"base", "namespaced", "healing", "configmap-refresh"})
+  @ValueSource(strings = {"base", "namespaced", "healing", "reload"})
   void theRolesAreCurrent(String name) throws IOException {
     var roles = Repository.read(Rendered.CHART.resolve("files/roles/" + name + ".yaml"));
 

@@ -40,6 +40,15 @@ class RefusedValuesTest {
   }
 
   @Test
+  void aReloaderWithoutItsRoleIsRefused() {
+    assertThatThrownBy(
+            () ->
+                Rendered.with(
+                    Map.of("cluster.create", true, "cluster.spec.reloader.enabled", true)))
+        .hasMessageContaining("set reload.enabled=true");
+  }
+
+  @Test
   void aMountWithoutItsVolumeIsRefused() {
     assertThatThrownBy(
             () ->

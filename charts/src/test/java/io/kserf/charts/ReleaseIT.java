@@ -204,7 +204,7 @@ class ReleaseIT {
   @Test
   @Order(8)
   void theOperatorOfATeamCannotDirectHealingOrReachOtherNamespaces() {
-    upgrade().set("watchNamespaces[0]", HOME).set("configMapRefresh.enabled", true).call();
+    upgrade().set("watchNamespaces[0]", HOME).set("reload.enabled", true).call();
     var operator = "--as=system:serviceaccount:kserf-system:kserf-operator";
     for (var namespace : List.of(HOME, "clusters")) {
       var policy =

@@ -30,6 +30,7 @@ import io.kserf.operator.cluster.plan.EncryptionAcknowledgements;
 import io.kserf.operator.cluster.plan.KeyringPlanExecutor;
 import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.cluster.plan.ObservedStateBuilder;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.cluster.status.ClusterStatusFactory;
 import io.kserf.operator.cluster.status.ScriptFailures;
 import io.kserf.operator.cluster.status.StatusWriter;
@@ -81,6 +82,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   private final OperatorSettings settings;
   private final AgentEventSource agents;
+  private final PrivilegedPods privilegedPods;
   private final NodeWatch nodes;
   private final Leadership leadership;
   private final SecretCache secrets;
@@ -105,12 +107,14 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   public SerfClusterReconciler(
       OperatorSettings settings,
       AgentEventSource agents,
+      PrivilegedPods privilegedPods,
       NodeWatch nodes,
       Leadership leadership,
       Clock clock) {
     this.settings = settings;
     this.leadership = leadership;
     this.agents = agents;
+    this.privilegedPods = privilegedPods;
     this.nodes = nodes;
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
@@ -144,6 +148,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       agents.onResourceDeleted(cluster);
       clusterWatches.onResourceDeleted(cluster);
       return UpdateControl.noUpdate();
+    }
+    privilegedPods.update(cluster, agentsDaemonSet(cluster, watches), context.getClient());
+    if (EventSources.isDeleted(cluster, context)) {
+      privilegedPods.onResourceDeleted(cluster);
     }
     if (!leadership.leads()) {
       return standBy(cluster, snapshots, watches, connections, context);
@@ -269,10 +277,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     for (var node : snapshots.startedAgents(pods)) {
       connections.to(node).ifPresent(AgentConnection::expectStart);
     }
-    var daemonSet =
-        watches
-            .get(DaemonSet.class, ResourceNames.agents(cluster))
-            .filter(set -> ResourceNames.isOwnedBy(cluster, set));
+    var daemonSet = agentsDaemonSet(cluster, watches);
     var keys =
         keyringResolver.resolve(
             cluster,
@@ -289,6 +294,13 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         keys,
         rpcTokenProvider.credentials(cluster, keys, context.getClient()),
         certificateRotation.read(cluster, context.getClient()));
+  }
+
+  private static Optional<DaemonSet> agentsDaemonSet(
+      SerfCluster cluster, ClusterWatches.OfCluster watches) {
+    return watches
+        .get(DaemonSet.class, ResourceNames.agents(cluster))
+        .filter(set -> ResourceNames.isOwnedBy(cluster, set));
   }
 
   /** Connects to the current agents with the current credentials. */
@@ -330,7 +342,8 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .keyringObservation(connections.keyringClient().observation())
         .certificates(certificates)
         .conflictingObjects(owned.conflictingObjects(cluster, resources.watches(), context))
-        .rejectedWrite(rejectedWrites.lastProblem(cluster))
+        .rejectedWrite(
+            rejectedWrites.lastProblem(cluster).or(() -> privilegedPods.reloaderRefusal(cluster)))
         .portConflict(
             PortConflict.of(cluster, context.getPrimaryCache().list(), snapshots.allNodes()))
         .hostPortConflicts(
@@ -396,6 +409,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.add(spectatorReconciler.eventSource());
     sources.add(snapshotSource);
     sources.add(agents);
+    sources.add(privilegedPods);
     return sources;
   }
 }

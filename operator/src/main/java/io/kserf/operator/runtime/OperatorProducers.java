@@ -12,6 +12,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.healing.evidence.MonotonicClock;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.common.agents.AgentTimeouts;
 import io.kserf.operator.common.leadership.LeaderElection;
 import io.kserf.operator.common.leadership.Leadership;
@@ -68,13 +69,20 @@ final class OperatorProducers {
 
   @Produces
   @Singleton
+  PrivilegedPods privilegedPods(Leadership leadership, Clock clock) {
+    return new PrivilegedPods(leadership, clock);
+  }
+
+  @Produces
+  @Singleton
   PolicyLoop healing(
       OperatorSettings settings,
       AgentEventSource agents,
+      PrivilegedPods privilegedPods,
       NodeWatch nodes,
       Leadership leadership,
       Clock clock) {
-    return new PolicyLoop(settings, agents, nodes, leadership, clock);
+    return new PolicyLoop(settings, agents, privilegedPods, nodes, leadership, clock);
   }
 
   @Produces

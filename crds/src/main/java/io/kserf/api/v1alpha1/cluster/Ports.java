@@ -17,6 +17,9 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 @ValidationRule(
     value = "!(self.resetConnections in [self.gossip, self.rpc, self.http])",
     message = "ports.resetConnections must differ from the agent's ports")
+@ValidationRule(
+    value = "!(self.reloader in [self.gossip, self.rpc, self.http, self.resetConnections])",
+    message = "ports.reloader must differ from the other ports")
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record Ports(
@@ -46,15 +49,22 @@ public record Ports(
         @Default("9748")
         @Min(1024)
         @Max(65535)
-        int resetConnections) {
+        int resetConnections,
+    @JsonPropertyDescription(
+            "The TCP port on which the reloader listens for the operator, if it is enabled. Default: 9749.")
+        @Default("9749")
+        @Min(1024)
+        @Max(65535)
+        int reloader) {
 
   /** The default ports. Gossip avoids Serf's port 7946, because MetalLB and Docker Swarm use it. */
-  public static final Ports DEFAULT = new Ports(9747, 7373, 9746, 9748);
+  public static final Ports DEFAULT = new Ports(9747, 7373, 9746, 9748, 9749);
 
   public Ports {
     gossip = gossip == 0 ? 9747 : gossip;
     rpc = rpc == 0 ? 7373 : rpc;
     http = http == 0 ? 9746 : http;
     resetConnections = resetConnections == 0 ? 9748 : resetConnections;
+    reloader = reloader == 0 ? 9749 : reloader;
   }
 }

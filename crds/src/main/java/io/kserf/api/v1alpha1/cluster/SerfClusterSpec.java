@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
     message =
         "the keys of a cluster with spec.spectate come from spectate.secretRef: leave out"
             + " spec.encryption")
+@ValidationRule(
+    value = "!has(self.spectate) || !self.reloader.enabled",
+    message = "a SerfCluster with spec.spectate runs no pods: leave out spec.reloader")
 @RecordBuilder
 public record SerfClusterSpec(
     @JsonPropertyDescription(
@@ -115,6 +118,10 @@ public record SerfClusterSpec(
         Seeds seeds,
     @JsonPropertyDescription("How the agents run.") @Default("{}") AgentSettings agent,
     @JsonPropertyDescription(
+            "The process beside each agent that SerfHandlers with spec.reload need. A change does not restart the agents.")
+        @Default("{}")
+        Reloader reloader,
+    @JsonPropertyDescription(
             "The namespaces whose SerfHandlers, SerfEvents and SerfQueries may refer to this SerfCluster. Pods in these namespaces can learn all members and receive all gossiped events. The namespace of the SerfCluster is always allowed.")
         @Default("{}")
         AllowedNamespaces allowedNamespaces,
@@ -145,6 +152,7 @@ public record SerfClusterSpec(
     encryption = Objects.requireNonNullElse(encryption, Encryption.MANAGED);
     seeds = Objects.requireNonNullElse(seeds, Seeds.DEFAULT);
     agent = Objects.requireNonNullElse(agent, AgentSettings.DEFAULT);
+    reloader = Objects.requireNonNullElse(reloader, Reloader.DEFAULT);
     allowedNamespaces = Objects.requireNonNullElse(allowedNamespaces, AllowedNamespaces.SAME);
     allowedServiceNamespaces =
         Objects.requireNonNullElse(allowedServiceNamespaces, AllowedNamespaces.SAME);
@@ -164,6 +172,7 @@ public record SerfClusterSpec(
         Encryption.MANAGED,
         Seeds.DEFAULT,
         AgentSettings.DEFAULT,
+        Reloader.DEFAULT,
         AllowedNamespaces.SAME,
         AllowedNamespaces.SAME,
         false,

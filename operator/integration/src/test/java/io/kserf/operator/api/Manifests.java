@@ -21,6 +21,11 @@ final class Manifests {
       SerfCluster/a23456789-123456789-123456789-123456789-123456789-x {} | at most 50
       SerfCluster {ports: {gossip: 7373}}                        | ports.gossip, ports.rpc and ports.http must differ
       SerfCluster {ports: {resetConnections: 7373}}              | ports.resetConnections must differ
+      SerfCluster {ports: {reloader: 9748}}                      | ports.reloader must differ
+      SerfCluster {reloader: {kubeletDirectory: var/lib}}        | kubeletDirectory takes an absolute path
+      SerfCluster {reloader: {kubeletDirectory: /var/lib/}}      | kubeletDirectory takes an absolute path
+      SerfCluster {reloader: {kubeletDirectory: /var/../etc}}    | kubeletDirectory takes an absolute path
+      SerfCluster {spectate: {seeds: [consul]}, reloader: {enabled: true}} | leave out spec.reloader
       SerfCluster {ports: {gossip: 70000}}                       | less than or equal to 65535
       SerfCluster {encryption: {mode: Disabled}}                 | set encryption.allowUnencrypted: true
       SerfCluster {encryption: {mode: Disabled, allowUnencrypted: false}} | set encryption.allowUnencrypted: true
@@ -232,6 +237,7 @@ final class Manifests {
       SerfCluster {seeds: {additional: ['10.1.2.3:7946', 10.1.2.3, vm.example.com, '[fd00::1]:7946']}}
       SerfCluster {spectate: {seeds: ['consul.example.com:8301', '[fd00::1]'], secretRef: {name: keys}, label: blue}}
       SerfCluster {nodeSelector: {}, tolerations: []}
+      SerfCluster {reloader: {enabled: true, signals: true, kubeletDirectory: /data/.k0s/kubelet}, ports: {reloader: 9750}}
       SerfCluster {nodeSelector: {matchExpressions: [{key: zone, operator: In, values: [a]}, {key: b, operator: Exists}]}}
       SerfCluster {tolerations: [{key: a, value: b}, {operator: Exists, effect: NoExecute, tolerationSeconds: 60}]}
       SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}}, handlers: [{events: [{type: User, name: deploy}], command: [/opt/deploy]}]}}

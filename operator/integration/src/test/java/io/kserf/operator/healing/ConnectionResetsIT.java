@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 @Tag("full")
 class ConnectionResetsIT implements SyncServer.Receiver {
-  private static final String NAME = "fleet-reset-connections";
+  private static final String NAME = "fleet-privileged";
   private static final String ENABLED = QUICK + ", traffic: {resetConnections: {enabled: true}}";
 
   @RegisterExtension final HealingFixture healing = new HealingFixture();
@@ -78,7 +78,6 @@ class ConnectionResetsIT implements SyncServer.Receiver {
           fixture.namespace,
           "--type=merge",
           "--patch=spec: {ports: {resetConnections: %d}}".formatted(server.port()));
-      // After a change of the policy, the operator reads the port without waiting for a minute.
       fixture.policy("heal", ENABLED.replace("true", "true, podNetworks: [10.9.0.0/16]"));
       assertThat(healing.awaitCondition("heal", "ConnectionResetReady", "CannotReset").toString())
           .contains(problem);
@@ -116,7 +115,7 @@ class ConnectionResetsIT implements SyncServer.Receiver {
         .containsExactly("NET_ADMIN", "NET_RAW");
     assertThat(pod.getVolumes())
         .extracting(volume -> volume.getSecret().getSecretName())
-        .containsExactly("fleet-reader", NAME);
+        .containsExactly(NAME, "fleet-reader");
 
     fixture.policy("first", QUICK);
     healing.awaitPolicy("first", status -> status.condition("ConnectionResetReady").isEmpty());

@@ -313,7 +313,7 @@ public final class ApiServer implements AutoCloseable {
     await("namespace kube-node-lease")
         .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
     applyUnvalidated(checkout.resolve("deploy/healing"));
-    applyUnvalidated(checkout.resolve("deploy/configmap-refresh"));
+    applyUnvalidated(checkout.resolve("deploy/reload"));
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",

@@ -131,6 +131,7 @@ class OperatorWritesIT {
         json -> pod.patch(PatchContext.of(PatchType.STRATEGIC_MERGE), json.replace('\'', '"'));
 
     patch.accept("{'metadata': {'annotations': {'kserf.io/refresh-time': 'now'}}}");
+    patch.accept("{'metadata': {'annotations': {'reload.kserf.io/web': 'told'}}}");
 
     BiConsumer<String, String> refuses =
         (json, rule) ->
@@ -154,15 +155,16 @@ class OperatorWritesIT {
   }
 
   @Test
-  void aPodTemplateNeedsThePermissionToCreatePods(ApiServer api) {
+  void aPodTemplateOrAReloaderNeedsThePermissionToCreatePods(ApiServer api) {
     var cluster =
         """
     apiVersion: kserf.io/v1alpha1
     kind: SerfCluster
     metadata: {name: templated, namespace: default}
-    spec: {agent: {%s}}
+    spec: {%s}
     """;
-    var template = "podTemplate: {volumes: [{mountPath: /a, secretName: a}]}";
+    var template = "agent: {podTemplate: {volumes: [{mountPath: /a, secretName: a}]}}";
+    var reloader = "reloader: {enabled: true}";
     Consumer<String> grant =
         resource -> {
           api.kubectl(
@@ -184,17 +186,19 @@ class OperatorWritesIT {
         };
     try (var author = api.newClientOf("author")) {
       Function<String, Object> create =
-          agent -> author.resource(cluster.formatted(agent)).dryRun().create();
+          spec -> author.resource(cluster.formatted(spec)).dryRun().create();
       grant.accept("serfclusters");
       await()
           .untilAsserted(
               () ->
                   assertThatThrownBy(() -> create.apply(template))
                       .hasMessageContaining("who may create pods"));
+      assertThatThrownBy(() -> create.apply(reloader)).hasMessageContaining("who may create pods");
       assertThat(create.apply("")).isNotNull();
 
       grant.accept("pods");
       await().ignoreExceptions().until(() -> create.apply(template) != null);
+      assertThat(create.apply(reloader)).isNotNull();
     }
   }
 
@@ -218,7 +222,7 @@ class OperatorWritesIT {
           automountServiceAccountToken: false | automountServiceAccountToken: true
           emptyDir: {}                        | hostPath: {path: /}
           emptyDir: {}                        | projected: {sources: [{serviceAccountToken: {path: token}}]}
-          hostNetwork: true                   | hostPID: true
+          hostNetwork: true                   | hostIPC: true
           allowPrivilegeEscalation: false     | allowPrivilegeEscalation: true
           drop: [ALL]                         | 'drop: [ALL], add: [SYS_ADMIN]'
           drop: [ALL]                         | 'drop: [ALL], add: [NET_ADMIN, NET_RAW, SYS_ADMIN]'
@@ -227,6 +231,31 @@ class OperatorWritesIT {
     assertThat(DAEMON_SET).contains(harmless);
 
     assertThatThrownBy(() -> create(DAEMON_SET.replace(harmless, dangerous)))
+        .hasMessageContaining("kserf-operator-writes");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /kubelet/pods     | /kubelet/pki
+          DirectoryOrCreate | Socket
+          readOnly: true    | readOnly: false
+          readOnly: true    | readOnly: true, subPath: a
+          [KILL]            | [KILL, SYS_PTRACE]
+          """)
+  void onlyThePrivilegesOfTheReloaderAreAllowed(String allowed, String refused) {
+    var reloader =
+        DAEMON_SET
+            .replace("hostNetwork", "hostPID")
+            .replace("emptyDir: {}", "hostPath: {path: /kubelet/pods, type: DirectoryOrCreate}")
+            .replace(
+                "image: x", "image: x, volumeMounts: [{name: v, mountPath: /v, readOnly: true}]")
+            .replace("[ALL]", "[ALL], add: [KILL]");
+    create(reloader);
+
+    assertThatThrownBy(() -> create(reloader.replace(allowed, refused)))
         .hasMessageContaining("kserf-operator-writes");
   }
 

@@ -20,7 +20,10 @@ final class RbacManifests {
           expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
       """;
 
-  /** A pod template can mount any Secret, which the image or a handler could then read. */
+  /**
+   * A pod template can mount any Secret, which the image or a handler could then read. The
+   * reloader's image can read the Secrets of all pods on its node.
+   */
   private static final String TEMPLATE_POLICY =
       admissionPolicy(
           "kserf-pod-templates",
@@ -29,9 +32,9 @@ final class RbacManifests {
           "serfclusters",
           """
       validations:
-        - message: only users who may create pods in this namespace can change a spec that has a podTemplate
+        - message: only users who may create pods in this namespace can change a spec that has a podTemplate or enables the reloader
           expression: >-
-            !has(object.spec.agent.podTemplate)
+            !has(object.spec.agent.podTemplate) && !object.spec.?reloader.?enabled.orValue(false)
             || oldObject != null && object.spec == oldObject.spec
             || authorizer.group("").resource("pods").namespace(request.namespace).check("create").allowed()
       """);
@@ -51,6 +54,8 @@ final class RbacManifests {
       variables:
         - name: pod
           expression: dyn(object).spec.template.spec
+        - name: mayRunReloader
+          expression: authorizer.requestResource.check("run-reloader").allowed()
       validations:
         - message: the operator may change only its own objects
           expression: >-
@@ -70,12 +75,18 @@ final class RbacManifests {
           expression: >-
             request.kind.kind != "DaemonSet" || request.operation == "DELETE"
             || !variables.pod.automountServiceAccountToken
-            && variables.pod.?volumes.orValue([]).all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
-            && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
+            && variables.pod.?volumes.orValue([]).all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir)
+            || has(volume.hostPath) && variables.mayRunReloader
+            && volume.hostPath.path.endsWith("/pods") && volume.hostPath.type == "DirectoryOrCreate"
+            && variables.pod.containers.all(container, container.?volumeMounts.orValue([]).all(mount, mount.name != volume.name
+            || mount.?readOnly.orValue(false) && mount.?mountPropagation.orValue("") != "Bidirectional"
+            && !has(mount.subPath) && !has(mount.subPathExpr))))
+            && !has(variables.pod.initContainers) && (!has(variables.pod.hostPID) || variables.mayRunReloader) && !has(variables.pod.hostIPC)
             && !has(variables.pod.securityContext.windowsOptions)
             && variables.pod.containers.map(container, container.securityContext).all(context,
             !context.allowPrivilegeEscalation && !has(context.windowsOptions)
             && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
+            || context.capabilities.add == ["KILL"] && variables.mayRunReloader
             || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
       """);
 
@@ -123,7 +134,8 @@ final class RbacManifests {
             object.spec == oldObject.spec
             && object.metadata.?finalizers == oldObject.metadata.?finalizers
             && object.metadata.?generateName == oldObject.metadata.?generateName
-            && [variables.before, variables.after].all(keys, keys.all(key, key in variables.writable || variables.after[?key] == variables.before[?key]))
+            && [variables.before, variables.after].all(keys, keys.all(key, key in variables.writable
+            || key.startsWith("reload.kserf.io/") || variables.after[?key] == variables.before[?key]))
         - message: the operator may change only the label pod-template-hash of a pod, by moving its value to an annotation and back
           expression: >-
             [variables.labelsBefore, variables.labelsAfter].all(keys, keys.all(key,
@@ -152,8 +164,8 @@ final class RbacManifests {
         namespaced(),
         "charts/kserf/files/roles/healing.yaml",
         healing(),
-        "charts/kserf/files/roles/configmap-refresh.yaml",
-        configMapRefresh());
+        "charts/kserf/files/roles/reload.yaml",
+        reload());
   }
 
   private static String admissionPolicy(
@@ -190,11 +202,11 @@ final class RbacManifests {
   }
 
   /** The chart binds this role in each of its watchNamespaces instead, if it has any. */
-  private static String configMapRefresh() {
-    var name = "kserf-configmap-refresh";
+  private static String reload() {
+    var name = "kserf-reload";
     return String.join(
         "---\n",
-        GENERATED + role("ClusterRole", name, null, RbacRules.configMapRefresh()),
+        GENERATED + role("ClusterRole", name, null, RbacRules.reload()),
         binding("ClusterRole", name, null));
   }
 

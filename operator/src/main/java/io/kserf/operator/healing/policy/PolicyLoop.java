@@ -26,6 +26,7 @@ import io.kserf.healing.permission.Action;
 import io.kserf.healing.permission.NodeExemption;
 import io.kserf.healing.permission.Permissions;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.ResourceNames;
@@ -69,6 +70,7 @@ public final class PolicyLoop implements VerdictSource {
 
   private final OperatorSettings settings;
   private final AgentEventSource agents;
+  private final PrivilegedPods privilegedPods;
   private final NodeWatch nodeWatch;
   private final Leadership leadership;
   private final Clock clock;
@@ -87,11 +89,13 @@ public final class PolicyLoop implements VerdictSource {
   public PolicyLoop(
       OperatorSettings settings,
       AgentEventSource agents,
+      PrivilegedPods privilegedPods,
       NodeWatch nodeWatch,
       Leadership leadership,
       Clock systemClock) {
     this.settings = settings;
     this.agents = agents;
+    this.privilegedPods = privilegedPods;
     this.nodeWatch = nodeWatch;
     this.leadership = leadership;
     clock = new MonotonicClock(systemClock, System::nanoTime);
@@ -284,7 +288,13 @@ public final class PolicyLoop implements VerdictSource {
                   settings.agentImage(), settings.version(), () -> nodeWatch.snapshot().values()),
               events,
               new ConnectionResets(
-                  agents, client, permissions, clock, PolicyLoop.this::requestPass, this::onReset));
+                  agents,
+                  privilegedPods,
+                  client,
+                  permissions,
+                  clock,
+                  PolicyLoop.this::requestPass,
+                  this::onReset));
     }
 
     private void onReset(SerfHealingPolicy policy, NodeHealth node, int connections) {

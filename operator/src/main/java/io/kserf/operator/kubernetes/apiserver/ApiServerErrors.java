@@ -139,7 +139,7 @@ public final class ApiServerErrors {
     if (missingPermission.isPresent()) {
       return missingPermission.get();
     }
-    if (REJECTION_CODES.contains(failure.getCode())) {
+    if (isRejection(failure)) {
       return Problem.permanent(
           "ObjectRejected",
           "%s; correct the spec of this %s, or contact the owner of the rule that rejects it"
@@ -152,6 +152,11 @@ public final class ApiServerErrors {
           of(failure) + "; the operator will retry; check whether an admission webhook hangs");
     }
     throw failure;
+  }
+
+  /** Whether the object is invalid, or was denied by admission control or RBAC. */
+  public static boolean isRejection(KubernetesClientException failure) {
+    return REJECTION_CODES.contains(failure.getCode());
   }
 
   /** Whether server-side apply rejected a field that is missing from the installed CRD. */

@@ -184,14 +184,23 @@ final class RbacRules {
         RbacRule.to("Write its status.", KSERF, List.of("serfhealings/status"), "patch"));
   }
 
-  /** The optional rules for SerfHandlers with {@code configMaps}. */
-  static List<RbacRule> configMapRefresh() {
+  /**
+   * The optional rules for SerfHandlers with {@code reload}. The operator's admission policy checks
+   * the verb {@code run-reloader}.
+   */
+  static List<RbacRule> reload() {
     return List.of(
         RbacRule.to(
-            "Annotate pods, so that their kubelets refresh changed ConfigMaps. The admission policy kserf-operator-pods allows only one annotation.",
+            "Annotate pods, so that their kubelets refresh volumes, and to record reloads. The admission policy kserf-operator-pods refuses other changes.",
             "",
             List.of("pods"),
-            "patch"));
+            "patch"),
+        RbacRule.to(
+            "Run a DaemonSet with the kubelet's pods directory, hostPID and KILL, and delete it when the reloader is turned off.",
+            "apps",
+            List.of("daemonsets"),
+            "delete",
+            "run-reloader"));
   }
 
   /**

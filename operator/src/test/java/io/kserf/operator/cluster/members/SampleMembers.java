@@ -65,6 +65,7 @@ public final class SampleMembers {
         encryption,
         seeds,
         defaults.agent(),
+        defaults.reloader(),
         AllowedNamespaces.SAME,
         AllowedNamespaces.SAME,
         false,

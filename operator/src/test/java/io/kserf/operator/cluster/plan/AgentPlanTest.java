@@ -42,7 +42,7 @@ class AgentPlanTest {
   void whileTheGossipPortChangesAgentsAreJoinedAtThePortOfTheirPod() {
     var spec =
         SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults())
-            .ports(new Ports(8000, 8001, 8002, 9748))
+            .ports(new Ports(8000, 8001, 8002, 9748, 9749))
             .build();
     var observed =
         Observed.nodes("b", "c")

@@ -42,7 +42,7 @@ class PortConflictTest {
   @Test
   void otherPortsDoNotClash() {
     var apart =
-        cluster("apart", "2026-01-02T00:00:00Z", new Ports(8946, 8373, 8746, 9748), Map.of());
+        cluster("apart", "2026-01-02T00:00:00Z", new Ports(8946, 8373, 8746, 9748, 9749), Map.of());
 
     assertThat(clash(apart, old, apart)).isEmpty();
   }
@@ -50,7 +50,8 @@ class PortConflictTest {
   @Test
   void anyTwoPortsMayClash() {
     var crossed =
-        cluster("crossed", "2026-01-02T00:00:00Z", new Ports(8946, 9747, 8746, 9748), Map.of());
+        cluster(
+            "crossed", "2026-01-02T00:00:00Z", new Ports(8946, 9747, 8746, 9748, 9749), Map.of());
 
     assertThat(clash(crossed, old, crossed).orElseThrow().message()).contains("port 9747");
   }

@@ -1,12 +1,8 @@
 package io.kserf.operator.healing.policy.connections;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.kserf.api.v1alpha1.cluster.Ports;
-import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
@@ -14,17 +10,15 @@ import io.kserf.connections.sync.WatchedNode;
 import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.permission.Permissions;
 import io.kserf.operator.agents.RepeatedWork;
-import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.common.agents.AgentEndpoint;
 import io.kserf.operator.common.agents.AgentReport;
 import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.util.Instants;
 import io.kserf.operator.healing.steps.PodRequests;
-import io.kserf.operator.kubernetes.SecretCache;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import io.kserf.rpc.protocol.ResetSync;
-import io.kserf.rpc.tls.TlsClient;
 import io.kserf.swim.Address;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,19 +35,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The connection resets of one SerfCluster: maintains the DaemonSet, keeps every node's list of
- * watched nodes current, and collects what the nodes have reset. All requests are sent in the
+ * The connection resets of one SerfCluster: requests the privileged pods, keeps every node's list
+ * of watched nodes current, and collects what the nodes have reset. All requests are sent in the
  * background, one round at a time. Thread-safe.
  */
 final class ClusterResets implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterResets.class);
 
-  /** How often the DaemonSet is applied and the pod network is examined. */
-  private static final Duration SETUP_INTERVAL = Duration.ofMinutes(1);
+  /** How often the pod network is examined. */
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
 
@@ -67,6 +58,7 @@ final class ClusterResets implements AutoCloseable {
   private static final long SAMPLED_PODS = 500;
 
   private final NamespacedClusterRef ref;
+  private final PrivilegedPods privilegedPods;
   private final KubernetesClient client;
   private final Permissions permissions;
   private final Clock clock;
@@ -75,19 +67,17 @@ final class ClusterResets implements AutoCloseable {
   private final BlockingQueue<Round> nextRound = new LinkedBlockingQueue<>();
   private final Thread thread =
       RepeatedWork.thread("reset-connections", () -> run(nextRound.take()));
-  private final TlsFiles files = new TlsFiles();
+
   private volatile Map<String, ResetReadiness> readinessByPolicy = Map.of();
 
   // Only the running round uses these.
   private final SyncClient syncClient = new SyncClient();
   private final Map<String, Integer> unrecorded = new HashMap<>();
-  private @Nullable Setup setup;
-  private Optional<ResetReadiness> setupFailure = Optional.empty();
+  private Optional<Boolean> lastSample = Optional.empty();
+  private Optional<String> sampleFailure = Optional.empty();
   private Map<String, SerfHealingPolicySpec> syncedSpecs = Map.of();
-  private @Nullable Instant setUpAt;
+  private @Nullable Instant sampledAt;
   private @Nullable Instant syncedAt;
-  private boolean isRemoved;
-  private @Nullable Instant removalFailedAt;
 
   /** A policy that enables resets, with the nodes that it selects. */
   record Selection(SerfHealingPolicy policy, Collection<NodeHealth> nodes) {
@@ -110,17 +100,16 @@ final class ClusterResets implements AutoCloseable {
     }
   }
 
-  /** What a round needs from the API server. It is read in advance, and again at intervals. */
-  private record Setup(TlsClient tls, Ports ports, boolean followsPodCidrs) {}
-
   ClusterResets(
       NamespacedClusterRef ref,
+      PrivilegedPods privilegedPods,
       KubernetesClient client,
       Permissions permissions,
       Clock clock,
       Runnable changed,
       ConnectionResets.Listener listener) {
     this.ref = ref;
+    this.privilegedPods = privilegedPods;
     this.client = client;
     this.permissions = permissions;
     this.clock = clock;
@@ -140,58 +129,37 @@ final class ClusterResets implements AutoCloseable {
   }
 
   private void run(Round round) {
+    privilegedPods.setResetsWanted(ref, !round.selections().isEmpty(), changed);
     if (round.selections().isEmpty()) {
-      remove();
+      lastSample = Optional.empty();
+      syncedSpecs = Map.of();
+      readinessByPolicy = Map.of();
       return;
     }
-    isRemoved = false;
-    removalFailedAt = null;
+    if (!(privilegedPods.resets(ref).orElse(null) instanceof PrivilegedPods.Resets pods)) {
+      return;
+    }
     var before = readinessByPolicy;
     try {
-      sync(round);
+      // A pause or Observe mode must reach the nodes even if the DaemonSet cannot be written.
+      if (pods.tls().isPresent()) {
+        sync(round, pods);
+      } else if (pods.failure().isPresent()) {
+        readinessByPolicy = round.byPolicy(_ -> failure(pods.failure().get()));
+      }
     } catch (KubernetesClientException e) {
-      readinessByPolicy = round.byPolicy(_ -> failure(e));
+      readinessByPolicy = round.byPolicy(_ -> failure(ApiServerErrors.of(e)));
     }
     if (!readinessByPolicy.equals(before)) {
       changed.run();
     }
   }
 
-  private static ResetReadiness failure(KubernetesClientException e) {
-    return new ResetReadiness(false, "RequestFailed", ApiServerErrors.of(e));
+  private static ResetReadiness failure(String message) {
+    return new ResetReadiness(false, "RequestFailed", message);
   }
 
-  /** A new leader also does this once, because the last policy may have been deleted meanwhile. */
-  private void remove() {
-    if (isRemoved || Instants.isWithin(removalFailedAt, IDLE_INTERVAL, clock.instant())) {
-      return;
-    }
-    setup = null;
-    syncedSpecs = Map.of();
-    readinessByPolicy = Map.of();
-    var name = ResetDaemonSet.nameOf(ref.name());
-    try {
-      // An operator without the permissions for healing may read the DaemonSet, but not delete it.
-      if (daemonSet(name).get() instanceof DaemonSet found
-          && ResetDaemonSet.hasOwnLabels(found, ref.name())) {
-        daemonSet(name).delete();
-      }
-      isRemoved = true;
-    } catch (KubernetesClientException e) {
-      LOG.warn(
-          "cannot ensure that the unused DaemonSet {}/{} is deleted: {}",
-          ref.namespace(),
-          name,
-          ApiServerErrors.of(e));
-      removalFailedAt = clock.instant();
-    }
-  }
-
-  private Resource<DaemonSet> daemonSet(String name) {
-    return client.apps().daemonSets().inNamespace(ref.namespace()).withName(name);
-  }
-
-  private void sync(Round round) {
+  private void sync(Round round, PrivilegedPods.Resets pods) {
     var now = clock.instant();
     boolean isUrgent =
         round
@@ -199,9 +167,9 @@ final class ClusterResets implements AutoCloseable {
             .anyMatch(node -> node.finding().isSilent() && !node.isAwayFor(BUSY_FOR, now));
     var specs = round.byPolicy(selection -> selection.policy().getSpec());
     boolean isNewSpec = !specs.equals(syncedSpecs);
-    var current =
-        currentSetup(
-            round, isNewSpec || (!isUrgent && !Instants.isWithin(setUpAt, SETUP_INTERVAL, now)));
+    boolean followsPodCidrs =
+        followsPodCidrs(
+            round, isNewSpec || (!isUrgent && !Instants.isWithin(sampledAt, SAMPLE_INTERVAL, now)));
     var names = round.nodes().stream().map(ResourceNames::nameOf).collect(Collectors.toSet());
     var lists =
         round.byPolicy(
@@ -210,8 +178,8 @@ final class ClusterResets implements AutoCloseable {
                     selection.policy(),
                     selection.nodes(),
                     names,
-                    current.ports().gossip(),
-                    current.followsPodCidrs() ? null : node -> PodRequests.podsOn(node, client),
+                    pods.ports().gossip(),
+                    followsPodCidrs ? null : node -> PodRequests.podsOn(node, client),
                     permissions,
                     now));
     var watched = WatchedNodes.merge(lists.values());
@@ -230,18 +198,20 @@ final class ClusterResets implements AutoCloseable {
     }
     var results =
         syncClient.send(
-            watched, receivers(round, names, current.ports().resetConnections()), current.tls());
+            watched,
+            receivers(round, names, pods.ports().resetConnections()),
+            pods.tls().orElseThrow());
     syncedAt = clock.instant();
     syncedSpecs = specs;
     var totals = finishedTotals(results.reports().values(), names);
+    var failure = pods.failure().or(() -> sampleFailure).map(ClusterResets::failure);
     var readiness = new HashMap<String, ResetReadiness>();
     for (var selection : round.selections()) {
       var own = lists.getOrDefault(selection.uid(), Map.of());
       readiness.put(
           selection.uid(),
-          setupFailure.orElse(
-              ResetReadiness.of(
-                  selection.policy(), own.values(), results, current.followsPodCidrs())));
+          failure.orElse(
+              ResetReadiness.of(selection.policy(), own.values(), results, followsPodCidrs)));
       for (var node : selection.nodes()) {
         // Only a policy whose entry the nodes have received reports the resets.
         if (own.get(node.name()) instanceof WatchedNode entry
@@ -270,59 +240,29 @@ final class ClusterResets implements AutoCloseable {
                 AgentEndpoint::name, agent -> Address.parse(agent.rpcAddress()).withPort(port)));
   }
 
-  private Setup currentSetup(Round round, boolean isDue) {
-    var current = setup;
-    if (current == null || isDue) {
-      setUpAt = clock.instant();
+  /** Examines a sample of the pods if that is due. After a failure, the last result is used. */
+  private boolean followsPodCidrs(Round round, boolean isDue) {
+    if (lastSample.isEmpty() || isDue) {
+      sampledAt = clock.instant();
       try {
-        current = setUp(round.nodes());
-        setupFailure = Optional.empty();
+        var sample =
+            UrgentRequests.send(
+                () ->
+                    PodRequests.pods(client)
+                        .withFields("spec.hostNetwork=false,status.phase=Running")
+                        .first(SAMPLED_PODS));
+        var nodes =
+            round.nodes().stream().collect(Collectors.toMap(ResourceNames::nameOf, node -> node));
+        lastSample = Optional.of(WatchedNodes.followsPodCidrs(sample, nodes));
+        sampleFailure = Optional.empty();
       } catch (KubernetesClientException e) {
-        // A pause or Observe mode must reach the nodes even if the DaemonSet cannot be written.
-        if (current == null) {
+        if (lastSample.isEmpty()) {
           throw e;
         }
-        setupFailure = Optional.of(failure(e));
+        sampleFailure = Optional.of(ApiServerErrors.of(e));
       }
-      setup = current;
     }
-    return current;
-  }
-
-  private Setup setUp(Collection<Node> nodes) {
-    var cluster =
-        UrgentRequests.send(
-            client.resources(SerfCluster.class).inNamespace(ref.namespace()).withName(ref.name())
-                ::get);
-    var agents =
-        cluster == null ? null : UrgentRequests.send(daemonSet(ResourceNames.agents(cluster))::get);
-    if (cluster == null || agents == null) {
-      throw new KubernetesClientException("SerfCluster " + ref.name() + " has no agents yet");
-    }
-    var credentials =
-        ResetCertificates.apply(
-            cluster, new SecretCache(clock, SETUP_INTERVAL), client, clock.instant());
-    if (!cluster.getSpec().suspend()) {
-      var wanted = ResetDaemonSet.of(cluster, agents.getSpec().getTemplate().getSpec());
-      UrgentRequests.send(
-          () ->
-              client
-                  .resource(wanted)
-                  .fieldManager(ResourceNames.MANAGER)
-                  .forceConflicts()
-                  .serverSideApply());
-    }
-    var sample =
-        UrgentRequests.send(
-            () ->
-                PodRequests.pods(client)
-                    .withFields("spec.hostNetwork=false,status.phase=Running")
-                    .first(SAMPLED_PODS));
-    return new Setup(
-        files.clientFor(credentials),
-        cluster.getSpec().ports(),
-        WatchedNodes.followsPodCidrs(
-            sample, nodes.stream().collect(Collectors.toMap(ResourceNames::nameOf, node -> node))));
+    return lastSample.orElseThrow();
   }
 
   /** Returns the totals of the nodes to which this round has added no reset. */
@@ -347,6 +287,5 @@ final class ClusterResets implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    files.close();
   }
 }

@@ -8,6 +8,7 @@ import io.kserf.healing.diagnosis.NodeHealth;
 import io.kserf.healing.permission.Permissions;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.common.agents.AgentReports;
 import java.time.Clock;
 import java.util.Collection;
@@ -44,13 +45,16 @@ public final class ConnectionResets implements AutoCloseable {
    */
   public ConnectionResets(
       AgentEventSource agents,
+      PrivilegedPods privilegedPods,
       KubernetesClient client,
       Permissions permissions,
       Clock clock,
       Runnable changed,
       Listener listener) {
     this.agents = agents;
-    opener = ref -> new ClusterResets(ref, client, permissions, clock, changed, listener);
+    opener =
+        ref ->
+            new ClusterResets(ref, privilegedPods, client, permissions, clock, changed, listener);
   }
 
   /** Returns the policy's result of the last round; empty if it was not part of that round. */

@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.healing.actions.policy.PolicyStatusFactory;
+import io.kserf.operator.cluster.privileged.PrivilegedDaemonSet;
 import io.kserf.operator.common.util.Listing;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -97,7 +98,7 @@ public record ResetReadiness(boolean isReady, String reason, String message)
                 nodes,
                 Listing.ofFirst(3, List.copyOf(failures.keySet()), ", "),
                 failures.get(failures.firstKey()),
-                ResetDaemonSet.nameOf(cluster)));
+                PrivilegedDaemonSet.nameOf(cluster)));
   }
 
   private static Optional<ResetReadiness> notReady(String reason, String message) {

@@ -10,6 +10,7 @@ import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
 import io.kserf.operator.cluster.certificates.ClusterCertificates;
+import io.kserf.operator.cluster.privileged.PrivilegedCertificates;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.protocol.ResetSync;
@@ -52,7 +53,7 @@ class SyncClientTest implements SyncServer.Receiver {
   private final SyncClient client = new SyncClient(Patience.DEADLINE);
   private final TlsFiles files = new TlsFiles();
   private ClusterCertificates certificates =
-      ResetCertificates.next(Optional.empty(), "", Instant.now());
+      PrivilegedCertificates.next(Optional.empty(), "", Instant.now());
   private SyncServer server;
   @TempDir Path secret;
 
@@ -69,7 +70,7 @@ class SyncClientTest implements SyncServer.Receiver {
   }
 
   private void mount() throws IOException {
-    for (var file : ResetCertificates.forPods(certificates).entrySet()) {
+    for (var file : PrivilegedCertificates.forPods(certificates).entrySet()) {
       Files.writeString(secret.resolve(file.getKey()), file.getValue());
     }
   }
@@ -81,7 +82,7 @@ class SyncClientTest implements SyncServer.Receiver {
   }
 
   private TlsClient operator() {
-    return files.clientFor(ResetCertificates.forOperator(certificates));
+    return files.clientFor(PrivilegedCertificates.forOperator(certificates));
   }
 
   private RpcClient connect(TlsClient tls) {
@@ -150,7 +151,7 @@ class SyncClientTest implements SyncServer.Receiver {
 
   @Test
   void noCertificateThatANodeHoldsIsAcceptedFromAClient() {
-    var name = ResetCertificates.forOperator(certificates).serverName();
+    var name = PrivilegedCertificates.forOperator(certificates).serverName();
     var agents =
         ClusterCertificates.selfIssued(
             Optional.empty(), name, "", Instant.now(), new SecureRandom());
@@ -184,10 +185,10 @@ class SyncClientTest implements SyncServer.Receiver {
     for (int step = 0; step < 3; step++) {
       mount();
       certificates =
-          ResetCertificates.next(
+          PrivilegedCertificates.next(
               Optional.of(certificates),
               "renew",
-              now.plus(ResetCertificates.STEP.multipliedBy(step)));
+              now.plus(PrivilegedCertificates.STEP.multipliedBy(step)));
       send(A);
     }
 

@@ -1,4 +1,4 @@
-package io.kserf.operator.healing.policy.connections;
+package io.kserf.operator.cluster.privileged;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,24 +17,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The certificates between the operator and the pods that reset connections. They have their own
- * authority, also with cert-manager: nodes and applications hold a client certificate of the
- * agents' authority, and a shared issuer may sign for anyone. The pods get only a server
- * certificate, which TLS does not accept from a client.
+ * The certificates between the operator and the privileged pods. They have their own authority,
+ * also with cert-manager: nodes and applications hold a client certificate of the agents'
+ * authority, and a shared issuer may sign for anyone. The pods get only a server certificate, which
+ * TLS does not accept from a client.
  */
-final class ResetCertificates {
+public final class PrivilegedCertificates {
   /** Each step of a change of authority lasts this long, so that kubelets can update the Secret. */
-  static final Duration STEP = Duration.ofMinutes(5);
+  public static final Duration STEP = Duration.ofMinutes(5);
 
-  private static final String SERVER_NAME = "reset-connections.kserf.io";
+  private static final String SERVER_NAME = "privileged.kserf.io";
 
-  private ResetCertificates() {}
+  private PrivilegedCertificates() {}
 
   /** Creates or renews both Secrets, and returns the operator's credentials. */
   static RpcCredentials apply(
       SerfCluster cluster, SecretCache secrets, KubernetesClient client, Instant now) {
-    var operatorSecret = ResourceNames.nameOf(cluster) + "-reset-authority";
-    var podSecret = ResetDaemonSet.nameOf(ResourceNames.nameOf(cluster));
+    var operatorSecret = ResourceNames.nameOf(cluster) + "-privileged-authority";
+    var podSecret = PrivilegedDaemonSet.nameOf(ResourceNames.nameOf(cluster));
     for (var name : List.of(operatorSecret, podSecret)) {
       if (secrets.conflicting(cluster, name, client).isPresent()) {
         throw new KubernetesClientException("Secret " + name + " has another owner: delete it");
@@ -54,7 +54,7 @@ final class ResetCertificates {
   /**
    * @param request a new authority is created whenever this changes
    */
-  static ClusterCertificates next(
+  public static ClusterCertificates next(
       Optional<ClusterCertificates> current, String request, Instant now) {
     var renewed =
         ClusterCertificates.selfIssued(current, SERVER_NAME, request, now, new SecureRandom());
@@ -63,7 +63,7 @@ final class ResetCertificates {
         : renewed.nextStep(now);
   }
 
-  static Map<String, String> forPods(ClusterCertificates certificates) {
+  public static Map<String, String> forPods(ClusterCertificates certificates) {
     return Map.of(
         "tls.crt",
         certificates.agentsCertificate(),
@@ -73,7 +73,7 @@ final class ResetCertificates {
         certificates.trusted());
   }
 
-  static RpcCredentials forOperator(ClusterCertificates certificates) {
+  public static RpcCredentials forOperator(ClusterCertificates certificates) {
     return certificates.credentials("", SERVER_NAME);
   }
 }

@@ -1,4 +1,4 @@
-package io.kserf.operator.healing.policy.connections;
+package io.kserf.operator.cluster.privileged;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;

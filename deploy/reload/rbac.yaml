@@ -2,7 +2,7 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: kserf-configmap-refresh
+  name: kserf-reload
   labels: {app.kubernetes.io/part-of: kserf}
 rules:
   # Annotate pods, so that their kubelets refresh changed ConfigMaps. The admission policy kserf-operator-pods allows only one annotation.
@@ -13,12 +13,12 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: kserf-configmap-refresh
+  name: kserf-reload
   labels: {app.kubernetes.io/part-of: kserf}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: kserf-configmap-refresh
+  name: kserf-reload
 subjects:
   - kind: ServiceAccount
     name: kserf-operator
