@@ -740,6 +740,7 @@ spec:
                   rpc: 7373
                   http: 9746
                   resetConnections: 9748
+                  reloader: 9749
                 description: "The ports that each agent opens on its node. Two SerfClusters\
                   \ that share a node need different ports."
                 properties:
@@ -758,6 +759,14 @@ spec:
                     format: "int32"
                     maximum: 65535
                     minimum: 1
+                    type: "integer"
+                  reloader:
+                    default: 9749
+                    description: "The TCP port on which the reloader listens for the\
+                      \ operator, if it is enabled. Default: 9749."
+                    format: "int32"
+                    maximum: 65535
+                    minimum: 1024
                     type: "integer"
                   resetConnections:
                     default: 9748
@@ -784,6 +793,8 @@ spec:
                     \ != self.http"
                 - message: "ports.resetConnections must differ from the agent's ports"
                   rule: "!(self.resetConnections in [self.gossip, self.rpc, self.http])"
+                - message: "ports.reloader must differ from the other ports"
+                  rule: "!(self.reloader in [self.gossip, self.rpc, self.http, self.resetConnections])"
               profile:
                 default: "LAN"
                 description: "Timing of gossip and failure detection. Serf's presets:\
@@ -797,6 +808,37 @@ spec:
                 - "Local"
                 - "WAN"
                 type: "string"
+              reloader:
+                default:
+                  enabled: false
+                  signals: false
+                  kubeletDirectory: "/var/lib/kubelet"
+                description: "The process beside each agent that SerfHandlers with\
+                  \ spec.reload need. A change does not restart the agents."
+                properties:
+                  enabled:
+                    default: false
+                    description: "Runs the reloader as root, with access to the volumes\
+                      \ of all pods on its node, including their Secrets. The operator\
+                      \ needs the role kserf-reload. Default: false."
+                    type: "boolean"
+                  kubeletDirectory:
+                    default: "/var/lib/kubelet"
+                    description: "The kubelet's root directory on the nodes. Default:\
+                      \ /var/lib/kubelet."
+                    maxLength: 256
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "kubeletDirectory takes an absolute path such as /var/lib/kubelet,\
+                        \ without . or .. and without a trailing slash"
+                      rule: "self.matches('^(/[A-Za-z0-9_.@+-]+)+$') && !self.matches('/[.][.]?(/|$)')"
+                  signals:
+                    default: false
+                    description: "Lets the reloader send signals. It then gets the\
+                      \ node's process namespace and the capability KILL. Default:\
+                      \ false."
+                    type: "boolean"
+                type: "object"
               seeds:
                 default:
                   count: 5
@@ -975,6 +1017,8 @@ spec:
             - message: "the keys of a cluster with spec.spectate come from spectate.secretRef:\
                 \ leave out spec.encryption"
               rule: "!has(self.spectate) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)"
+            - message: "a SerfCluster with spec.spectate runs no pods: leave out spec.reloader"
+              rule: "!has(self.spectate) || !self.reloader.enabled"
           status:
             default:
               observedGeneration: -1

@@ -220,6 +220,8 @@ spec:
   variables:
     - name: pod
       expression: dyn(object).spec.template.spec
+    - name: mayRunReloader
+      expression: authorizer.requestResource.check("run-reloader").allowed()
   validations:
     - message: the operator may change only its own objects
       expression: >-
@@ -239,12 +241,18 @@ spec:
       expression: >-
         request.kind.kind != "DaemonSet" || request.operation == "DELETE"
         || !variables.pod.automountServiceAccountToken
-        && variables.pod.?volumes.orValue([]).all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
-        && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
+        && variables.pod.?volumes.orValue([]).all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir)
+        || has(volume.hostPath) && variables.mayRunReloader
+        && volume.hostPath.path.endsWith("/pods") && volume.hostPath.type == "DirectoryOrCreate"
+        && variables.pod.containers.all(container, container.?volumeMounts.orValue([]).all(mount, mount.name != volume.name
+        || mount.?readOnly.orValue(false) && mount.?mountPropagation.orValue("") != "Bidirectional"
+        && !has(mount.subPath) && !has(mount.subPathExpr))))
+        && !has(variables.pod.initContainers) && (!has(variables.pod.hostPID) || variables.mayRunReloader) && !has(variables.pod.hostIPC)
         && !has(variables.pod.securityContext.windowsOptions)
         && variables.pod.containers.map(container, container.securityContext).all(context,
         !context.allowPrivilegeEscalation && !has(context.windowsOptions)
         && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
+        || context.capabilities.add == ["KILL"] && variables.mayRunReloader
         || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -331,7 +339,8 @@ spec:
         object.spec == oldObject.spec
         && object.metadata.?finalizers == oldObject.metadata.?finalizers
         && object.metadata.?generateName == oldObject.metadata.?generateName
-        && [variables.before, variables.after].all(keys, keys.all(key, key in variables.writable || variables.after[?key] == variables.before[?key]))
+        && [variables.before, variables.after].all(keys, keys.all(key, key in variables.writable
+        || key.startsWith("reload.kserf.io/") || variables.after[?key] == variables.before[?key]))
     - message: the operator may change only the label pod-template-hash of a pod, by moving its value to an annotation and back
       expression: >-
         [variables.labelsBefore, variables.labelsAfter].all(keys, keys.all(key,
@@ -373,9 +382,9 @@ spec:
         scope: "*"
         resources: [serfclusters]
   validations:
-    - message: only users who may create pods in this namespace can change a spec that has a podTemplate
+    - message: only users who may create pods in this namespace can change a spec that has a podTemplate or enables the reloader
       expression: >-
-        !has(object.spec.agent.podTemplate)
+        !has(object.spec.agent.podTemplate) && !object.spec.?reloader.?enabled.orValue(false)
         || oldObject != null && object.spec == oldObject.spec
         || authorizer.group("").resource("pods").namespace(request.namespace).check("create").allowed()
 ---
