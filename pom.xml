@@ -36,6 +36,7 @@
     <module>agent/node</module>
     <module>agent/spectator</module>
     <module>agent/connections</module>
+    <module>agent/reloader</module>
     <module>agent/daemon</module>
     <module>agent/cli</module>
     <module>agent/app</module>

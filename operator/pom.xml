@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
+      <artifactId>kserf-reloader</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
       <artifactId>kserf-crds</artifactId>
       <version>${project.version}</version>
     </dependency>

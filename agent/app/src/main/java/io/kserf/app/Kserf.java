@@ -4,6 +4,7 @@ import io.kserf.cli.CliMain;
 import io.kserf.connections.CanaryMain;
 import io.kserf.connections.ResetConnectionsMain;
 import io.kserf.daemon.AgentMain;
+import io.kserf.reloader.ReloaderMain;
 import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class Kserf {
       AgentMain.main(args);
     } else if (args.length > 0 && args[0].equals(ResetConnectionsMain.COMMAND)) {
       ResetConnectionsMain.main(args);
+    } else if (args.length > 0 && args[0].equals(ReloaderMain.COMMAND)) {
+      ReloaderMain.main(args);
     } else if (List.of(args).equals(List.of(CanaryMain.COMMAND))) {
       CanaryMain.main();
     } else {

@@ -1,6 +1,7 @@
 package io.kserf.rpc;
 
 import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.ReloadRpc;
 import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.rpc.protocol.RpcAddressProbe;
 import io.kserf.rpc.protocol.RpcComparison;
@@ -267,6 +268,21 @@ public final class RpcClient implements AutoCloseable {
   /** Used by the Kserf operator; see {@link ResetSync}. */
   public ResetSync.Report syncResets(RpcRequest.SyncResets request) {
     return call(request).requireBody(ResetSync.Report.class);
+  }
+
+  /** Used by the Kserf operator; see {@link ReloadRpc}. */
+  public ReloadRpc.Report watchVolumes(RpcRequest.WatchVolumes request) {
+    return call(request).requireBody(ReloadRpc.Report.class);
+  }
+
+  /** Used by the Kserf operator; see {@link ReloadRpc}. */
+  public ReloadRpc.Result reloadPod(RpcRequest.ReloadPod request) {
+    return call(request).requireBody(ReloadRpc.Result.class);
+  }
+
+  /** Used by the Kserf operator; see {@link ReloadRpc}. */
+  public ReloadRpc.Result checkPod(RpcRequest.CheckPod request) {
+    return call(request).requireBody(ReloadRpc.Result.class);
   }
 
   /**

@@ -481,7 +481,7 @@ public final class ClusterHandlers {
     if (receiver.port().isEmpty()) {
       return Optional.of(
           "the pod has no TCP port named %s: name a port of its containers, or set the SerfHandler's spec.http.port to a number"
-              .formatted(receiver.handler().spec().http().port().getStrVal()));
+              .formatted(receiver.handler().http().port().getStrVal()));
     }
     if (node.excess.contains(receiver.id())) {
       return Optional.of(

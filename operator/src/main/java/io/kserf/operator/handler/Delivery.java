@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * is sent. A pod that is deleted in the meantime no longer counts. Thread-safe: the lock of the
  * cluster's {@link ClusterHandlers} guards all state.
  */
-public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
+public final class Delivery implements AutoCloseable {
   private final ClusterHandlers cluster;
   private final HandlerSync.Message message;
   private final Instant deadline;
@@ -197,20 +197,6 @@ public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
   public void abandon() {
     synchronized (cluster) {
       isAbandoned = true;
-    }
-  }
-
-  @Override
-  public boolean hasFinished(Target target, Instant now) {
-    synchronized (cluster) {
-      return results.containsKey(target) || !now.isBefore(deadline);
-    }
-  }
-
-  @Override
-  public Optional<HandlerResults.Failure> failureOf(Target target) {
-    synchronized (cluster) {
-      return failure(target, true);
     }
   }
 

@@ -109,7 +109,7 @@ public final class HandlerRegistry {
     return states;
   }
 
-  /** Stops the delivery to a SerfHandler that has a problem. */
+  /** Stops the delivery to a SerfHandler that has a problem, or no events. */
   void disable(SerfHandler handler) {
     remove(handler);
     loaded.put(ResourceID.fromResource(handler), Loaded.of(handler));
@@ -130,7 +130,7 @@ public final class HandlerRegistry {
     }
   }
 
-  ClusterHandlers of(NamespacedClusterRef cluster) {
+  private ClusterHandlers of(NamespacedClusterRef cluster) {
     return clusters.computeIfAbsent(
         cluster,
         _ ->

@@ -1,12 +1,15 @@
 package io.kserf.operator.handler;
 
+import io.kserf.api.v1alpha1.handler.ReloadStatus;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
 import io.kserf.operator.common.resources.Conditions;
 import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
+import io.kserf.operator.handler.reload.ReloadProgress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Computes the status of a SerfHandler. Pure. */
 final class HandlerStatusFactory {
   static final String HANDLER_FAILED = "HandlerFailed";
-  static final String REFRESHABLE = "ConfigRefreshable";
-  private static final String ANNOUNCED = "ConfigAnnounced";
+  static final String RELOADED = "Reloaded";
 
   private final Long generation;
   private final Conditions conditions;
-  private SerfHandlerStatus.@Nullable Config config;
+  private final List<Problem> problems = new ArrayList<>();
+  private SerfHandlerStatus.@Nullable Pods counts;
+  private @Nullable ReloadStatus reload;
 
   HandlerStatusFactory(SerfHandler handler, Instant now) {
     generation = handler.getMetadata().getGeneration();
@@ -39,87 +43,39 @@ final class HandlerStatusFactory {
     return new SerfHandlerStatus(generation, null, null, conditions.setNotReady(problem).list());
   }
 
-  /**
-   * Adds the announcement of the ConfigMaps.
-   *
-   * @param missing the ConfigMaps that do not exist
-   * @param refreshProblem why the pods could not be annotated the last time
-   */
-  void addConfig(
-      SerfHandlerStatus.Config announced,
-      List<PodState> selected,
-      List<String> missing,
-      Optional<Problem> refreshProblem) {
-    config = announced;
-    var results = announced.results();
-    var message =
-        "%d of %d ready pods have accepted a call for %s"
-                .formatted(results.accepted(), results.expected(), announced.version())
-            + (results.notReady() == 0
-                ? ""
-                : ", and %d more are called when they are ready".formatted(results.notReady()));
-    if (!results.failures().isEmpty()) {
-      var first = results.failures().getFirst();
-      conditions.setFalse(
-          ANNOUNCED,
-          HANDLER_FAILED,
-          "%s; pod %s: %s".formatted(message, first.pod(), first.message()));
-    } else if (results.accepted() < Math.max(1, results.expected())) {
-      conditions.setFalse(ANNOUNCED, "Announcing", message);
-    } else {
-      conditions.setTrue(
-          ANNOUNCED,
-          "Accepted",
-          message
-              + "; the call will be repeated, because Kubernetes does not report when the files arrive");
-    }
-    missing.stream()
-        .findFirst()
-        .map(
-            name ->
-                Problem.temporary(
-                    "ConfigMapNotFound",
-                    "there is no ConfigMap %s in this namespace: create it, or correct spec.configMaps"
-                        .formatted(name)))
-        .or(() -> mountProblem(selected))
-        .or(() -> refreshProblem)
-        .ifPresentOrElse(
-            problem -> conditions.setFalse(REFRESHABLE, problem.reason(), problem.message()),
-            () ->
-                conditions.setTrue(
-                    REFRESHABLE,
-                    "Mounted",
-                    "the selected pods mount the ConfigMaps as whole volumes"));
-  }
-
-  private static Optional<Problem> mountProblem(List<PodState> selected) {
-    Function<PodState, Optional<Problem>> problemOf = pod -> pod.receiver().pod().configProblem();
-    return selected.stream()
-        .map(problemOf)
-        .flatMap(Optional::stream)
-        .findFirst()
-        .flatMap(
-            first ->
-                describe(
-                    first.reason(), selected, pod -> problemOf.apply(pod).map(Problem::message)));
-  }
-
-  /** The status of a handler whose pods are registered. */
-  SerfHandlerStatus registered(List<PodState> selected) {
+  /** Adds the pods that receive events. */
+  void addReceivers(List<PodState> selected) {
     var ready = selected.stream().filter(pod -> pod.receiver().pod().isReady()).toList();
-    var counts =
+    counts =
         new SerfHandlerStatus.Pods(
             selected.size(),
             ready.size(),
             (int) ready.stream().filter(PodState::isReachable).count(),
             (int) ready.stream().filter(pod -> pod.lastFailure().isPresent()).count());
-    problem(selected, ready)
-        .ifPresentOrElse(
-            conditions::setNotReady,
-            () ->
-                conditions.setReady(
-                    "AgentsReady", "the agents deliver to %d ready pods".formatted(ready.size())));
-    return new SerfHandlerStatus(generation, counts, config, conditions.list());
+    problem(selected, ready).ifPresent(problems::add);
+  }
+
+  void addReloads(ReloadProgress progress) {
+    reload = progress.status();
+    conditions.set(
+        RELOADED,
+        progress.reason().equals(ReloadProgress.UP_TO_DATE),
+        progress.reason(),
+        progress.message());
+    progress.problem().ifPresent(problems::add);
+  }
+
+  /** Returns the status with the parts that were added. */
+  SerfHandlerStatus build() {
+    if (!problems.isEmpty()) {
+      conditions.setNotReady(problems.getFirst());
+    } else if (counts != null) {
+      conditions.setReady(
+          "AgentsReady", "the agents deliver to %d ready pods".formatted(counts.ready()));
+    } else {
+      conditions.setReady("Watching", "the reloaders watch the volumes of all selected pods");
+    }
+    return new SerfHandlerStatus(generation, counts, reload, conditions.list());
   }
 
   /** The most important reason why events do not reach all ready pods. */

@@ -10,6 +10,7 @@ import io.kserf.rpc.protocol.HandlerSync;
 import io.netty.util.NetUtil;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -44,6 +45,11 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
           && spec.events().stream().anyMatch(filter -> filter.matches(type, message.name()));
     }
 
+    /** Only a SerfHandler with events is registered, and it has a request. */
+    SerfHandlerSpec.Http http() {
+      return Objects.requireNonNull(spec.http());
+    }
+
     boolean existedAt(Instant time) {
       return !Instant.parse(createdAt).isAfter(time);
     }
@@ -73,7 +79,7 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
 
   /** Requires {@link #hasAddress}. */
   HandlerSync.Endpoint endpoint(long confirmedEpoch) {
-    var http = handler.spec().http();
+    var http = handler.http();
     var url =
         "http://" + NetUtil.toSocketAddressString(pod.ip(), port().orElseThrow()) + http.path();
     return new HandlerSync.Endpoint(

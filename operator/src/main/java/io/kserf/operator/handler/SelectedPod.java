@@ -1,38 +1,28 @@
 package io.kserf.operator.handler;
 
-import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
-import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
-import io.fabric8.kubernetes.api.model.ConfigMapProjection;
-import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.common.resources.ClusterNode;
 import io.kserf.operator.common.resources.PodMarks;
-import io.kserf.operator.common.resources.Problem;
 import io.kserf.operator.kubernetes.ContainerPorts;
 import io.kserf.operator.kubernetes.watches.Fields;
 import io.netty.util.NetUtil;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operator needs to know of a pod that a SerfHandler selects.
+ * What the operator needs to know of a pod that receives the events of a SerfHandler.
  *
  * @param node empty until the pod is scheduled
  * @param ip empty until the pod has an address
  * @param port the port that the SerfHandler calls; empty if the pod has none of that name
- * @param configProblem why a change of the SerfHandler's ConfigMaps does not reach the pod
  * @param readyChangedAt when its condition Ready last changed
  * @param isMarked whether healing has marked the pod not ready; see {@link #withoutMark}
  * @param isEnding whether it is being deleted, or has finished
@@ -44,7 +34,6 @@ record SelectedPod(
     String node,
     String ip,
     Optional<Integer> port,
-    Optional<Problem> configProblem,
     Instant createdAt,
     boolean isReady,
     Instant readyChangedAt,
@@ -54,35 +43,20 @@ record SelectedPod(
   /** The fields of a pod that {@link #of} reads. */
   static final Fields FIELDS =
       Fields.of(
-          Stream.concat(
-                  Stream.of(
-                      "spec.nodeName",
-                      "spec.hostNetwork",
-                      "spec.volumes.name",
-                      "spec.volumes.configMap.name",
-                      "spec.volumes.projected.sources.configMap.name",
-                      "status.phase",
-                      "status.hostIP",
-                      "status.podIP",
-                      "status.conditions.type",
-                      "status.conditions.status",
-                      "status.conditions.reason",
-                      "status.conditions.lastTransitionTime"),
-                  Stream.of(
-                          "restartPolicy",
-                          "ports",
-                          "volumeMounts.name",
-                          "volumeMounts.subPath",
-                          "volumeMounts.subPathExpr",
-                          "envFrom.configMapRef.name",
-                          "env.valueFrom.configMapKeyRef.name")
-                      .flatMap(
-                          field ->
-                              Stream.of(
-                                  "spec.containers." + field, "spec.initContainers." + field)))
-              .toArray(String[]::new));
+          "spec.nodeName",
+          "spec.hostNetwork",
+          "spec.containers.ports",
+          "spec.initContainers.ports",
+          "spec.initContainers.restartPolicy",
+          "status.phase",
+          "status.hostIP",
+          "status.podIP",
+          "status.conditions.type",
+          "status.conditions.status",
+          "status.conditions.reason",
+          "status.conditions.lastTransitionTime");
 
-  static SelectedPod of(Pod pod, SerfHandlerSpec handler) {
+  static SelectedPod of(Pod pod, SerfHandlerSpec.Http http) {
     var metadata = pod.getMetadata();
     var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
     var createdAt = Instant.parse(metadata.getCreationTimestamp());
@@ -100,10 +74,7 @@ record SelectedPod(
         metadata.getUid(),
         Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
         canonical(ip),
-        ContainerPorts.resolve(handler.http().port(), containers(pod)),
-        handler.configMaps().stream()
-            .flatMap(name -> configProblem(pod, name).stream())
-            .findFirst(),
+        ContainerPorts.resolve(http.port(), ContainerPorts.longRunning(pod)),
         createdAt,
         ready.filter(condition -> "True".equals(condition.getStatus())).isPresent(),
         ready.map(PodCondition::getLastTransitionTime).map(Instant::parse).orElse(createdAt),
@@ -139,7 +110,6 @@ record SelectedPod(
         node,
         ip,
         port,
-        configProblem,
         createdAt,
         ClusterNode.isReady(host),
         changedAt,
@@ -151,71 +121,6 @@ record SelectedPod(
   private static String canonical(@Nullable String ip) {
     var address = ip == null ? null : NetUtil.createInetAddressFromIpAddressString(ip);
     return address == null ? "" : NetUtil.toAddressString(address);
-  }
-
-  /** The containers that keep running. Sidecars are init containers. */
-  private static Stream<Container> containers(Pod pod) {
-    return Stream.concat(
-        pod.getSpec().getContainers().stream(),
-        pod.getSpec().getInitContainers().stream()
-            .filter(container -> "Always".equals(container.getRestartPolicy())));
-  }
-
-  /** A kubelet refreshes only the volumes that are mounted as a whole. */
-  private static Optional<Problem> configProblem(Pod pod, String configMap) {
-    var volumes =
-        pod.getSpec().getVolumes().stream()
-            .filter(volume -> configMapsOf(volume).anyMatch(configMap::equals))
-            .map(Volume::getName)
-            .toList();
-    var mounts =
-        containers(pod)
-            .flatMap(container -> container.getVolumeMounts().stream())
-            .filter(mount -> volumes.contains(mount.getName()))
-            .toList();
-    if (mounts.stream()
-        .anyMatch(mount -> mount.getSubPath() != null || mount.getSubPathExpr() != null)) {
-      return Optional.of(
-          Problem.permanent(
-              "SubPathMount",
-              "ConfigMap %s is mounted with subPath, which Kubernetes never refreshes: mount the whole volume"
-                  .formatted(configMap)));
-    }
-    if (containers(pod).flatMap(SelectedPod::configMapsInEnvironment).anyMatch(configMap::equals)) {
-      return Optional.of(
-          Problem.permanent(
-              "EnvironmentVariable",
-              "ConfigMap %s sets environment variables, which change only when a container restarts: read these values from a volume"
-                  .formatted(configMap)));
-    }
-    return mounts.isEmpty()
-        ? Optional.of(
-            Problem.permanent(
-                "NotMounted",
-                "no running container mounts ConfigMap %s: check spec.configMaps and spec.podSelector"
-                    .formatted(configMap)))
-        : Optional.empty();
-  }
-
-  private static Stream<String> configMapsOf(Volume volume) {
-    return Stream.concat(
-        Stream.ofNullable(volume.getConfigMap()).map(ConfigMapVolumeSource::getName),
-        Stream.ofNullable(volume.getProjected())
-            .flatMap(projected -> Stream.ofNullable(projected.getSources()))
-            .flatMap(List::stream)
-            .flatMap(source -> Stream.ofNullable(source.getConfigMap()))
-            .map(ConfigMapProjection::getName));
-  }
-
-  private static Stream<String> configMapsInEnvironment(Container container) {
-    return Stream.concat(
-        container.getEnvFrom().stream()
-            .flatMap(source -> Stream.ofNullable(source.getConfigMapRef()))
-            .map(ConfigMapEnvSource::getName),
-        container.getEnv().stream()
-            .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
-            .flatMap(source -> Stream.ofNullable(source.getConfigMapKeyRef()))
-            .map(ConfigMapKeySelector::getName));
   }
 
   /** {@code NAMESPACE/NAME}. */

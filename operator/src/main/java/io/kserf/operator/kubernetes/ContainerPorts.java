@@ -3,6 +3,7 @@ package io.kserf.operator.kubernetes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,5 +24,13 @@ public final class ContainerPorts {
                                 && "TCP".equals(port.getProtocol()))
                     .map(ContainerPort::getContainerPort)
                     .findFirst());
+  }
+
+  /** Returns the containers that keep running. Sidecars are init containers. */
+  public static Stream<Container> longRunning(Pod pod) {
+    return Stream.concat(
+        pod.getSpec().getContainers().stream(),
+        pod.getSpec().getInitContainers().stream()
+            .filter(container -> "Always".equals(container.getRestartPolicy())));
   }
 }

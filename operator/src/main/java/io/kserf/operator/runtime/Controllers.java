@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.cluster.privileged.PrivilegedPods;
 import io.kserf.operator.common.leadership.Leadership;
 import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.kubernetes.OperatorSettings;
@@ -58,6 +59,7 @@ public final class Controllers {
       OperatorSettings settings,
       AgentEventSource agents,
       NodeWatch nodes,
+      PrivilegedPods privilegedPods,
       Leadership leadership,
       Clock clock) {
     this.operator = operator;
@@ -75,7 +77,7 @@ public final class Controllers {
             settings,
             leadership,
             clock);
-    var handlers = new SerfHandlerReconciler(agents, nodes, environment);
+    var handlers = new SerfHandlerReconciler(agents, nodes, privilegedPods, environment);
     ofTenants =
         new TenantControllers(
             List.of(

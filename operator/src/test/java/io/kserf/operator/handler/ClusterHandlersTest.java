@@ -132,7 +132,7 @@ class ClusterHandlersTest {
         new SerfHandlerSpec(
             ClusterRef.named("fleet"),
             List.of(new EventFilter(EventFilter.Type.USER, null)),
-            List.of(),
+            null,
             new LabelSelector(Map.of(), List.of()),
             new SerfHandlerSpec.Http(new IntOrString(80), "/", "10s", null));
     var pods =
@@ -146,7 +146,6 @@ class ClusterHandlersTest {
                         NODE,
                         "10.0.0.1",
                         Optional.of(80),
-                        Optional.empty(),
                         EARLIER,
                         true,
                         EARLIER,

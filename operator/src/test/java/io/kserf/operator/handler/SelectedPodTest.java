@@ -45,7 +45,7 @@ class SelectedPodTest {
         """
             .formatted(NOON.minusSeconds(60), reason, NOON);
     return SelectedPod.of(
-        yaml.unmarshal(pod, Pod.class), yaml.unmarshal("http: {port: 80}", SerfHandlerSpec.class));
+        yaml.unmarshal(pod, Pod.class), yaml.unmarshal("port: 80", SerfHandlerSpec.Http.class));
   }
 
   private Node node(String ready) {

@@ -166,7 +166,11 @@ final class RpcSession implements AutoCloseable {
       case RpcRequest.CompareViews _ -> compareViews(seq);
       case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
-      case RpcRequest.SyncResets _ -> refuse(seq, RpcRequest.Unsupported.ERROR, false);
+      case RpcRequest.SyncResets _,
+          RpcRequest.WatchVolumes _,
+          RpcRequest.ReloadPod _,
+          RpcRequest.CheckPod _ ->
+          refuse(seq, RpcRequest.Unsupported.ERROR, false);
       case RpcRequest.Unsupported r -> {
         refuse(seq, RpcRequest.Unsupported.ERROR, false);
         throw new ConnectionRejectedException("command '" + r.command() + "' not recognized");

@@ -45,6 +45,9 @@ final class RequestBodyWriter {
           out.struct(2).strings("Addresses", r.addresses()).field("Large", r.large());
       case RpcRequest.SyncHandlers r -> HandlerSync.write(out, r);
       case RpcRequest.SyncResets r -> ResetSync.write(out, r);
+      case RpcRequest.WatchVolumes r -> ReloadRpc.write(out, r);
+      case RpcRequest.ReloadPod r -> ReloadRpc.write(out, r);
+      case RpcRequest.CheckPod r -> ReloadRpc.write(out, r);
       case RpcRequest.Members _,
           RpcRequest.LamportTime _,
           RpcRequest.Leave _,

@@ -31,6 +31,8 @@ final class ResponseBodies {
       case RpcResponse.Sent b -> out.struct(1).unsigned("LTime", b.lamportTime());
       case HandlerSync.Report b -> HandlerSync.write(out, b);
       case ResetSync.Report b -> ResetSync.write(out, b);
+      case ReloadRpc.Report b -> ReloadRpc.write(out, b);
+      case ReloadRpc.Result b -> ReloadRpc.write(out, b);
       case RpcResponse.LogLine b -> out.struct(1).field("Log", b.log());
       case RpcEvent record -> record(out, record);
       case RpcQueryRecord.Ack b -> answer(out, b.from(), new byte[0], "ack");

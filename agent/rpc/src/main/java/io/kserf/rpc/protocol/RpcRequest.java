@@ -40,6 +40,9 @@ public sealed interface RpcRequest {
       case LamportTime _ -> "lamport-time";
       case SyncHandlers _ -> "sync-handlers";
       case SyncResets _ -> "sync-resets";
+      case WatchVolumes _ -> "watch-volumes";
+      case ReloadPod _ -> "reload-pod";
+      case CheckPod _ -> "check-pod";
       case Unsupported unsupported -> unsupported.command();
     };
   }
@@ -240,6 +243,37 @@ public sealed interface RpcRequest {
    */
   record SyncResets(String base, String version, List<ResetSync.Node> nodes, List<String> removed)
       implements RpcRequest {}
+
+  /**
+   * A Kserf extension; see {@link ReloadRpc}. The response waits until the report's version differs
+   * from {@code knownVersion}, or until another such request arrives.
+   */
+  record WatchVolumes(List<ReloadRpc.Target> targets, String knownVersion) implements RpcRequest {}
+
+  /**
+   * A Kserf extension; see {@link ReloadRpc}. A repeated request gets the result of the first.
+   *
+   * @param handler the name of the SerfHandler
+   * @param snapshotVersion the pod is told only if its volumes still have this version
+   * @param filesVersion a pod is told once for each of these versions
+   * @param settingsVersion a pod that has failed is told again if this version differs
+   */
+  record ReloadPod(
+      String handler,
+      ReloadRpc.Target target,
+      String snapshotVersion,
+      String filesVersion,
+      String settingsVersion,
+      ReloadRpc.Action action)
+      implements RpcRequest {}
+
+  /**
+   * A Kserf extension; see {@link ReloadRpc}. Checks that a pod has survived its last reload.
+   *
+   * @param probe a URL with the scheme {@code tcp}, {@code http} or {@code https}; empty for no
+   *     probe
+   */
+  record CheckPod(String handler, String podUid, String probe) implements RpcRequest {}
 
   /**
    * An unknown command. The server cannot know whether a body follows, so it responds with {@code

@@ -112,6 +112,9 @@ public final class RpcRequestReader {
       case "query" -> query(body());
       case "sync-handlers" -> HandlerSync.readRequest(body());
       case "sync-resets" -> ResetSync.readRequest(body());
+      case "watch-volumes" -> ReloadRpc.readWatch(body());
+      case "reload-pod" -> ReloadRpc.readReload(body());
+      case "check-pod" -> ReloadRpc.readCheck(body());
       default -> new RpcRequest.Unsupported(command);
     };
   }

@@ -23,7 +23,9 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
           RpcComparison,
           LogLine,
           HandlerSync.Report,
-          ResetSync.Report {}
+          ResetSync.Report,
+          ReloadRpc.Report,
+          ReloadRpc.Result {}
 
   /**
    * The response to {@link RpcRequest.Join}, even if the join failed.

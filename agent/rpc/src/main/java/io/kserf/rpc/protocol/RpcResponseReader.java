@@ -72,6 +72,8 @@ public final class RpcResponseReader {
           case RpcRequest.LamportTime _ -> new RpcResponse.Sent(next().u64("LTime"));
           case RpcRequest.SyncHandlers _ -> HandlerSync.readReport(next());
           case RpcRequest.SyncResets _ -> ResetSync.readReport(next());
+          case RpcRequest.WatchVolumes _ -> ReloadRpc.readReport(next());
+          case RpcRequest.ReloadPod _, RpcRequest.CheckPod _ -> ReloadRpc.readResult(next());
           default -> null;
         });
   }

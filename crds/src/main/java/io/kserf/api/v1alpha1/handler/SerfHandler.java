@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("shd")
 @Categories("kserf")
 @JsonClassDescription(
-    "Delivers the events and queries of a cluster to pods, and calls them when a ConfigMap changes. The agent on each node sends an HTTP POST with a CloudEvent to the selected ready pods on that node. The body of a pod's response to a query is its answer.")
+    "Delivers the events and queries of a cluster to pods, and reloads them when a ConfigMap or Secret has changed. The agent on each node sends an HTTP POST with a CloudEvent to the selected ready pods on that node. The body of a pod's response to a query is its answer.")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
 @AdditionalPrinterColumn(
     name = "Ready",
@@ -26,9 +26,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
     name = "Reason",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 @AdditionalPrinterColumn(name = "Pods", jsonPath = ".status.pods.reachable", type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Announced", jsonPath = ".status.config.results.summary")
+@AdditionalPrinterColumn(name = "Reloaded", jsonPath = ".status.reload.summary")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
-@AdditionalPrinterColumn(name = "Version", jsonPath = ".status.config.version", priority = 1)
+@AdditionalPrinterColumn(
+    name = "Version",
+    jsonPath = ".status.reload.configMapVersions",
+    priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.clusterRef.name")
 public final class SerfHandler extends CustomResource<SerfHandlerSpec, SerfHandlerStatus>
     implements Namespaced {

@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The events to deliver, and the pods that receive them. */
+/** The pods that receive events or are reloaded. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
-    value = "has(self.events) || has(self.configMaps)",
-    message = "a SerfHandler needs events, configMaps or both")
+    value = "has(self.events) || has(self.reload)",
+    message = "a SerfHandler needs events, reload or both")
+@ValidationRule(
+    value = "has(self.events) == has(self.http)",
+    message = "events and http need each other; the request for a reload is in reload.http")
 @RecordBuilder
 public record SerfHandlerSpec(
     @JsonPropertyDescription("The cluster whose events are delivered.") @Required
@@ -38,14 +41,10 @@ public record SerfHandlerSpec(
                 "the names in events may have 1024 bytes together: omit the name to receive all events of a type")
         List<EventFilter> events,
     @JsonPropertyDescription(
-            "The names of ConfigMaps in this namespace that the pods mount as volumes. When one changes, the operator makes the kubelets refresh the volumes, and then calls the pods. Kubernetes does not report when a file has arrived, so the call is repeated at growing intervals.")
-        @Size(min = 1, max = 4)
-        @ValidationRule(
-            value = "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))",
-            message = "each element of configMaps is the name of a ConfigMap, without a namespace")
-        List<@Size(max = 253) String> configMaps,
+            "Tells each pod once to reload when the kubelet has changed its files. The SerfCluster needs spec.reloader.enabled.")
+        @Nullable Reload reload,
     @JsonPropertyDescription(
-            "Selects the pods in this namespace that receive the events while they are ready. An empty selector selects all pods.")
+            "Selects the pods in this namespace that are reloaded, and that receive the events while they are ready. An empty selector selects all pods.")
         @Required
         @ValidationRule(
             value =
@@ -53,11 +52,19 @@ public record SerfHandlerSpec(
             message =
                 "the expressions of podSelector may have 64 values together: give the pods a common label")
         LabelSelector podSelector,
-    @JsonPropertyDescription("The request that each pod receives.") @Required Http http) {
+    @JsonPropertyDescription("The request with which each pod receives the events.")
+        @Nullable Http http) {
+  static final String IS_PORT =
+      "type(self) == int ? self >= 1 && self <= 65535 : size(self) <= 15 && self.matches('[a-z]')";
+  static final String PORT_MESSAGE =
+      "http.port takes a number from 1 to 65535, or the name of a container port: write a number without quotes";
+  static final String IS_PATH =
+      "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')";
+  static final String PATH_MESSAGE =
+      "http.path starts with a slash, such as /-/reload, and characters that are not allowed in a URL must be percent-encoded";
 
   public SerfHandlerSpec {
     events = ImmutableCopies.of(events);
-    configMaps = ImmutableCopies.of(configMaps);
   }
 
   /** An HTTP POST to a pod. */
@@ -66,20 +73,13 @@ public record SerfHandlerSpec(
   public record Http(
       @JsonPropertyDescription("The port of the pods: the name of a container port, or a number.")
           @Required
-          @ValidationRule(
-              value =
-                  "type(self) == int ? self >= 1 && self <= 65535 : size(self) <= 15 && self.matches('[a-z]')",
-              message =
-                  "http.port takes a number from 1 to 65535, or the name of a container port: write a number without quotes")
+          @ValidationRule(value = IS_PORT, message = PORT_MESSAGE)
           IntOrString port,
       @JsonPropertyDescription(
               "The path of the request, with an optional query string. Default: /.")
           @Default("/")
           @Size(max = 256)
-          @ValidationRule(
-              value = "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')",
-              message =
-                  "http.path starts with a slash, such as /-/reload, and characters that are not allowed in a URL must be percent-encoded")
+          @ValidationRule(value = IS_PATH, message = PATH_MESSAGE)
           String path,
       @JsonPropertyDescription(
               "How long a pod may take for one event, including retries, at most 5m. Later events for the same pod wait in the meantime. Default: 10s.")

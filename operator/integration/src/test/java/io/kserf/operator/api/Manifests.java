@@ -182,8 +182,18 @@ final class Manifests {
       SerfEvent {clusterRef: {name: f}, name: x, expireAfter: 720h} | expireAfter takes a duration
       SerfQuery {clusterRef: {name: f}, name: x, expireAfter: 0s}   | expireAfter takes a duration
       SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}} | spec.podSelector
-      SerfHandler {clusterRef: {name: f}, podSelector: {}, http: {port: 80}} | needs events, configMaps or both
-      SerfHandler {clusterRef: {name: f}, configMaps: [shop/web], podSelector: {}, http: {port: 80}} | is the name of a ConfigMap
+      SerfHandler {clusterRef: {name: f}, podSelector: {}} | needs events, reload or both
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, events: [{type: User}]} | events and http need each other
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {configMaps: [shop/web], http: {port: 80}}} | is the name of a ConfigMap
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [shop/web], http: {port: 80}}} | is the name of a Secret
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {http: {port: 80}}} | needs configMaps, secrets or both
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a]}} | needs either http or signal
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], signal: {name: SIGHUP}}} | needs container, program or both
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], signal: {name: SIGKILL, program: a}}} | SIGUSR2
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], http: {port: 0}}} | http.port takes a number
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], http: {port: 80, path: a}}} | starts with a slash
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], http: {port: 80, timeout: 2m}}} | reload.http.timeout takes a duration
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], http: {port: 80}, minReadyTime: 2h}} | minReadyTime takes a duration
       SerfCluster {nodes: {selector: {}}} | unknown field "spec.nodes"
       SerfCluster {external: {seeds: [a]}, seeds: {external: [a]}} | unknown field "spec.external", unknown field "spec.seeds.external"
       SerfCluster {agent: {logLevel: INFO}} | Unsupported value
@@ -254,7 +264,8 @@ final class Manifests {
       SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
       SerfCluster {agent: {podTemplate: {env: [{name: A, value: b}], volumes: [{mountPath: /opt/handlers, configMapName: a}]}}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [10.244.0.0/16]}}}
-      SerfHandler {clusterRef: {name: f, namespace: ns}, events: [{type: User}, {type: Query, name: a b}, {type: MemberFailed}], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: [{type: User}, {type: Query, name: a b}, {type: MemberFailed}], reload: {configMaps: [web], signal: {name: SIGHUP, program: nginx}}, podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, reload: {secrets: [a], minReadyTime: 0s, http: {port: 80, method: PUT, body: Empty, tls: {}, header: {name: A, secretKeyRef: {name: a, key: b}}}}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, payload: %s%s}
       SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, payload: %s%s}

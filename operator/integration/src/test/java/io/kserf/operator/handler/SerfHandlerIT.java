@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
 import io.kserf.api.v1alpha1.messages.HandlerResults;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
@@ -18,7 +17,6 @@ import io.kserf.daemon.handler.EventHandlers;
 import io.kserf.daemon.handler.PodHandlers;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
-import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.ReceivingApplication;
@@ -51,9 +49,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SerfHandlerIT {
   private static final Duration SOON = Patience.DEADLINE;
   private static final String ALLOW_ALL = "allowedNamespaces: {from: All}";
-
-  private static final String FOR_CONFIG_MAP =
-      "configMaps: [web], podSelector: {matchExpressions: [{key: app, operator: In, values: [web, api]}]}, http: {port: http, timeout: 2m}";
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
   private final List<AutoCloseable> started = new ArrayList<>();
@@ -380,96 +375,6 @@ class SerfHandlerIT {
                 .message()
                 .contains("script 'exit 127' failed on " + node));
     await().atMost(SOON).until(() -> cluster.eventNotes("HandlerFailed").size() == 1);
-  }
-
-  @Test
-  void aChangedConfigMapIsAnnouncedToAnnotatedPodsAndARefusalIsNamed() {
-    cluster.cluster(ALLOW_ALL);
-    var good = shop.pod("good", node);
-    var strict = shop.pod("strict", node);
-    shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
-    awaitCondition("ConfigRefreshable", "ConfigMapNotFound");
-    awaitAnnounced(applyConfigMap("valid"), 2, 0);
-    awaitCondition("ConfigRefreshable", "Mounted");
-
-    strict.responds(400, "");
-    var version = applyConfigMap("invalid");
-
-    assertThat(awaitAnnounced(version, 1, 1).condition("ConfigAnnounced").orElseThrow().message())
-        .contains("1 of 2", version, "/strict: status 400");
-    assertThat(good.payloads()).endsWith(version);
-    assertThat(shop.namespace.find("pod/good", "{.metadata.annotations}"))
-        .contains("kserf.io/refresh-time");
-  }
-
-  @Test
-  void aConfigMapThatNoKubeletRefreshesGetsAWarning() {
-    cluster.cluster(ALLOW_ALL);
-    applyConfigMap("valid");
-    shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
-    var mistakes =
-        List.of(
-            Map.entry(
-                "SubPathMount", "volumeMounts: [{name: config, mountPath: /file, subPath: file}]"),
-            Map.entry("EnvironmentVariable", "envFrom: [{configMapRef: {name: web}}]"),
-            Map.entry("NotMounted", "envFrom: [{configMapRef: {name: other}}]"),
-            Map.entry(
-                "EnvironmentVariable",
-                "env: [{name: A, valueFrom: {configMapKeyRef: {name: web, key: file}}}]"));
-
-    for (var mistake : mistakes) {
-      shop.pod("web-1", node, new FakePod(), mistake.getValue());
-      awaitCondition("ConfigRefreshable", mistake.getKey());
-      shop.deletePod("web-1");
-    }
-    await().atMost(SOON).until(() -> !shop.namespace.eventNotes("SubPathMount").isEmpty());
-  }
-
-  @Test
-  void podsThatCannotBeAnnotatedAreStillCalled() {
-    cluster.cluster(ALLOW_ALL);
-    shop.pod("web-1", node);
-    var example =
-        new PodBuilder()
-            .withNewMetadata()
-            .withName("example")
-            .endMetadata()
-            .withNewSpec()
-            .addNewContainer()
-            .withName("web")
-            .withImage("web")
-            .endContainer()
-            .endSpec()
-            .build();
-    try (var _ = new DenyPolicy(shop.namespace, example)) {
-      var version = applyConfigMap("valid");
-      shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
-
-      awaitCondition("ConfigRefreshable", "CannotAnnotatePods");
-      awaitAnnounced(version, 1, 0);
-    }
-  }
-
-  /** Returns the new version. */
-  private String applyConfigMap(String content) {
-    shop.namespace.apply(
-        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web, namespace: %s}\ndata: {file: %s}"
-            .formatted(shop.namespace.namespace, content));
-    return "web@" + shop.namespace.find("configmap/web", "{.metadata.resourceVersion}");
-  }
-
-  private SerfHandlerStatus awaitAnnounced(String version, int accepted, int refused) {
-    return shop.namespace.awaitHandler(
-        "reload",
-        now ->
-            now.config().version().equals(version)
-                && now.config().results().accepted() == accepted
-                && now.config().results().failures().size() == refused);
-  }
-
-  private void awaitCondition(String type, String reason) {
-    shop.namespace.awaitHandler(
-        "reload", now -> now.condition(type).filter(it -> it.reason().equals(reason)).isPresent());
   }
 
   /** The agent forgets its pods and events, as a new process would. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.connections.ResetConnectionsMain;
 import io.kserf.operator.common.resources.ResourceNames;
+import io.kserf.reloader.ReloaderMain;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class PrivilegedDaemonSet {
 
   enum Feature {
     RESETS(ResetConnectionsMain.COMMAND),
-    RELOADER("reloader");
+    RELOADER(ReloaderMain.COMMAND);
 
     /** The command, which is also the name of the container. */
     final String command;
