@@ -1,5 +1,5 @@
 # Three Prometheus servers that reload within seconds whenever their ConfigMap changes. The SerfCluster must allow this namespace in
-# spec.allowedNamespaces: docs/guides/reload-configuration.md shows every step.
+# spec.allowedNamespaces, and have spec.reloader.enabled: docs/guides/reload-configuration.md shows every step.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -48,7 +48,8 @@ metadata:
   namespace: metrics
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
-  configMaps: [prometheus]
   podSelector:
     matchLabels: {app: prometheus}
-  http: {port: http, path: /-/reload}
+  reload:
+    configMaps: [prometheus]
+    http: {port: http, path: /-/reload}

@@ -28,6 +28,7 @@ final class Samples {
           "reset-connections.yaml",
           "gray-failures.yaml",
           "combined.yaml",
+          "reload-certificate.yaml",
           "reload-prometheus.yaml");
 
   private final List<String> applied = new ArrayList<>();

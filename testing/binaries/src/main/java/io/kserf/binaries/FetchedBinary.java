@@ -27,6 +27,8 @@ public enum FetchedBinary {
   FISH("fish", "fish"),
   /** Prometheus. Its rule tester, {@code promtool}, is in the same directory. */
   PROMETHEUS("prometheus", "Prometheus"),
+  /** The directory with an image layer {@code NAME.tar.gz} for each server. */
+  SERVERS("servers", "the servers that reload their configuration"),
   /** The driver for {@code chromium}, which is in the same directory. */
   CHROMEDRIVER("chromedriver", "a browser"),
   HELM("helm", "Helm 4"),

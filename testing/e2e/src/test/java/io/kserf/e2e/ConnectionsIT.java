@@ -134,7 +134,7 @@ final class ConnectionsIT {
       fleet.kubectl("delete", "--ignore-not-found", POLICY, "daemonset/backend", "service/backend");
       await("without a policy, the operator deletes the privileged pods")
           .atMost(SOON)
-          .until(() -> fleet.pods("kserf-reset-connections").isEmpty());
+          .until(() -> fleet.pods("kserf-privileged").isEmpty());
     }
   }
 
@@ -318,7 +318,7 @@ final class ConnectionsIT {
   }
 
   private Pod resetterOn(String node) {
-    return on(node, fleet.pods("kserf-reset-connections"));
+    return on(node, fleet.pods("kserf-privileged"));
   }
 
   private static Pod on(String node, List<Pod> pods) {

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,10 +68,10 @@ final class EventsBenchmark {
 
     Map<Burst, Result> baseline = Map.of();
     if (!BASELINE.isEmpty()) {
-      installBaseline(Repository.path(BASELINE));
+      fleet.installBaseline(Repository.path(BASELINE), ON_CONTROL_PLANE);
       createHandler();
       baseline = measureAll("baseline", false);
-      uninstall();
+      fleet.uninstallBaseline();
     }
     fleet.installKserf(ON_CONTROL_PLANE);
     createHandler();
@@ -94,36 +93,6 @@ final class EventsBenchmark {
           result.received);
     }
     checks.assertAll();
-  }
-
-  private void installBaseline(Path checkout) {
-    var crane = new Program(FetchedBinary.CRANE.orSkip(), fleet.cluster.kubeconfig());
-    var repository = fleet.cluster.registry() + "/baseline/";
-    for (var name : List.of("kserf", "kserf-operator")) {
-      var archive =
-          checkout.resolve("deploy/images/target/%s-%s.tar".formatted(name, Images.ARCHITECTURE));
-      assertThat(archive).as("run deploy/images/build in the baseline's checkout").exists();
-      crane.run(List.of("push", archive.toString(), repository + name + ":baseline"));
-    }
-    fleet.install(
-        List.of(
-            checkout.resolve("charts/kserf").toString(),
-            "--namespace=" + Fleet.NAMESPACE,
-            "--create-namespace",
-            "--wait",
-            "--set=cluster.create=true",
-            "--set=operator.image.repository=" + repository + "kserf-operator",
-            "--set=operator.image.tag=baseline",
-            "--set=agent.image=" + repository + "kserf:baseline",
-            ON_CONTROL_PLANE));
-  }
-
-  /** An upgrade would require that the two builds are compatible. */
-  private void uninstall() {
-    fleet.kubectl("delete", "serfhandlers,serfclusters", "--all", "--all-namespaces");
-    fleet.uninstall();
-    fleet.kubectl("delete", "namespace", Fleet.NAMESPACE);
-    fleet.kubectl("delete", "crds", "--selector=app.kubernetes.io/part-of=kserf");
   }
 
   private void createHandler() throws IOException {

@@ -1,5 +1,6 @@
 package io.kserf.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -23,7 +24,9 @@ import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.Repository;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,16 +87,48 @@ final class Fleet implements AutoCloseable {
    * @param options further options of {@code helm install}
    */
   void installKserf(String... options) {
-    var chart = Stream.concat(cluster.publish().stream(), Stream.of(options)).toList();
+    var chart = new ArrayList<>(cluster.publish());
+    chart.add("--set=reload.enabled=true");
+    chart.addAll(List.of(options));
     times.measure("helm install --wait", () -> install(chart));
   }
 
+  /** Installs the chart and the images of another checkout, with one more option for Helm. */
+  void installBaseline(Path checkout, String option) {
+    var crane = new Program(FetchedBinary.CRANE.orSkip(), cluster.kubeconfig());
+    var repository = cluster.registry() + "/baseline/";
+    for (var name : List.of("kserf", "kserf-operator")) {
+      var archive =
+          checkout.resolve("deploy/images/target/%s-%s.tar".formatted(name, Images.ARCHITECTURE));
+      assertThat(archive).as("run deploy/images/build in the baseline's checkout").exists();
+      crane.run(List.of("push", archive.toString(), repository + name + ":baseline"));
+    }
+    install(
+        List.of(
+            checkout.resolve("charts/kserf").toString(),
+            "--namespace=" + NAMESPACE,
+            "--create-namespace",
+            "--wait",
+            "--set=cluster.create=true",
+            "--set=operator.image.repository=" + repository + "kserf-operator",
+            "--set=operator.image.tag=baseline",
+            "--set=agent.image=" + repository + "kserf:baseline",
+            option));
+  }
+
+  /** An upgrade would require that the two builds are compatible. */
+  void uninstallBaseline() {
+    kubectl("delete", "serfhandlers,serfclusters", "--all", "--all-namespaces");
+    uninstall();
+    kubectl("delete", "namespace", NAMESPACE);
+    kubectl("delete", "crds", "--selector=app.kubernetes.io/part-of=kserf");
+  }
+
   /** Installs the chart that these arguments of {@code helm install kserf} select. */
-  void install(List<String> chart) {
+  private void install(List<String> chart) {
     var command = new ArrayList<>(List.of("upgrade", "--install", "kserf"));
     command.addAll(chart);
     command.add("--set=healing.enabled=true");
-    command.add("--set=configMapRefresh.enabled=true");
     command.add("--set=cluster.spec.tags.role=node");
     cluster.values().forEach((name, value) -> command.add("--set=%s=%s".formatted(name, value)));
     helm.run(command);

@@ -67,7 +67,7 @@ final class GrayFailureIT {
   }
 
   private boolean isAvoided(String node) {
-    return fleet.pods("kserf-reset-connections").stream()
+    return fleet.pods("kserf-privileged").stream()
         .anyMatch(
             pod ->
                 fleet

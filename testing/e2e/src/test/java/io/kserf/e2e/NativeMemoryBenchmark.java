@@ -25,7 +25,7 @@ final class NativeMemoryBenchmark {
   private static final Duration IDLE = Duration.ofSeconds(Integer.getInteger("native.idle", 60));
   private static final String POLICY = "serfhealingpolicy/connections";
   private static final String AGENT = "kserf-agent";
-  private static final String RESETS = "kserf-reset-connections";
+  private static final String RESETS = "kserf-privileged";
 
   @Test
   void nativeImagesBesideJvmImages() throws InterruptedException {

@@ -21,10 +21,14 @@ record Program(Path file, Path kubeconfig) {
 
   /** Returns the output of a command. Errors go to the test's own output. */
   String run(List<String> words) {
+    return run(words, "");
+  }
+
+  String run(List<String> words, String input) {
     var command = Stream.concat(Stream.of(file.toString()), words.stream()).toList();
     var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("KUBECONFIG", kubeconfig.toString());
-    var result = ProcessResult.run(builder);
+    var result = ProcessResult.run(builder, input);
     assertThat(result.exit()).as("%s: %s", command, result.text()).isZero();
     return result.text().strip();
   }

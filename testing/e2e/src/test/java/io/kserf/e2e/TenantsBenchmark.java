@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.kserf.api.v1alpha1.messages.HandlerResults;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.binaries.Repository;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures how soon a ConfigMap takes effect, and what a namespace that floods the operator costs
@@ -42,7 +39,7 @@ final class TenantsBenchmark {
     fleet.nodes().forEach(node -> fleet.cluster.setSyncFrequency(node, "1m"));
     fleet.installKserf(
         "--set-json=operator.nodeSelector={\"node-role.kubernetes.io/control-plane\": \"\"}");
-    fleet.patch("serfcluster/fleet", "spec: {allowedNamespaces: {from: All}}");
+    Reloads.enableReloader(fleet);
     fleet.kubectl("apply", "-f", Repository.path("testing/e2e/hello.yaml").toString());
     fleet.times.until("installed: all agents alive", fleet::isSettled);
   }
@@ -53,10 +50,10 @@ final class TenantsBenchmark {
   }
 
   @Test
-  void configMap(@TempDir Path directory) throws IOException {
-    try (var prometheus = new PrometheusPods(fleet, directory)) {
+  void configMap() {
+    try (var reloads = new Reloads(fleet)) {
+      var prometheus = reloads.start(Server.PROMETHEUS);
       double withKserf = reloadTime(prometheus);
-      ConfigMapIT.changeFiftyTimes(fleet, prometheus);
 
       prometheus.kubectl("delete", "serfhandler/prometheus");
       var alone = new ArrayList<Double>();
@@ -119,7 +116,7 @@ final class TenantsBenchmark {
   }
 
   @Test
-  void flood(@TempDir Path directory) throws IOException {
+  void flood() {
     double usual = endpointTime("usual");
     var operators = fleet.operatorContainersExceptOn(WORKER);
     fleet.times.measure("flood created", TenantsBenchmark::createFlood);
@@ -127,7 +124,8 @@ final class TenantsBenchmark {
         "out of the Service with / without the flood (the goal is at most 1.2)",
         endpointTime("flood"),
         usual);
-    try (var prometheus = new PrometheusPods(fleet, directory)) {
+    try (var reloads = new Reloads(fleet)) {
+      var prometheus = reloads.start(Server.PROMETHEUS);
       reloadTime(prometheus);
     }
     assertThat(fleet.operatorContainersExceptOn(WORKER))
@@ -161,12 +159,12 @@ final class TenantsBenchmark {
         .allMatch(container -> container.getRestartCount() == 0);
   }
 
-  private static double reloadTime(PrometheusPods prometheus) throws IOException {
+  private static double reloadTime(ServerPods prometheus) {
     var seconds = new ArrayList<Double>();
     for (int run = 0; run < RUNS; run++) {
       seconds.add(
           prometheus.secondsUntil(
-              "with Kserf: loaded by all pods", prometheus::loaded, "run" + run));
+              "with Kserf: loaded by all pods", prometheus::served, "run" + run));
     }
     return median(seconds);
   }
@@ -211,8 +209,12 @@ final class TenantsBenchmark {
                 Map.of(),
                 "http",
                 Map.of("port", 80),
-                "configMaps",
-                IntStream.range(i, i + 4).mapToObj(n -> "n" + n % 200).toList()));
+                "reload",
+                Map.of(
+                    "http",
+                    Map.of("port", 80),
+                    "configMaps",
+                    IntStream.range(i, i + 4).mapToObj(n -> "n" + n % 200).toList())));
     create(
         FLOOD,
         20_000,

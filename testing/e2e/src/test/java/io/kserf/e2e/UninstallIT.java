@@ -65,8 +65,11 @@ final class UninstallIT {
     assertThat(fleet.isCordoned(node)).isFalse();
     fleet.times.until("SerfCluster deleted, no agent left", () -> fleet.agents().isEmpty());
     fleet.times.until(
-        "SerfCluster deleted, nothing of the connection resets left",
-        () -> !fleet.kubectl("get", "daemonsets,secrets", "--output=name").contains("fleet-reset"));
+        "SerfCluster deleted, nothing of the privileged pods left",
+        () ->
+            !fleet
+                .kubectl("get", "daemonsets,secrets", "--output=name")
+                .contains("fleet-privileged"));
     fleet.uninstall();
     fleet.times.until("uninstalled, one pod left", () -> pods().size() == 1);
     assertThat(pods().getFirst().getMetadata().getLabels()).containsKey("pod-template-hash");

@@ -267,7 +267,7 @@ class AdmissionIT {
       for (var file : files.toList()) {
         var text =
             Files.readString(file)
-                .replaceAll("namespace: (kserf-system|shop|metrics)", "namespace: admission");
+                .replaceAll("namespace: (kserf-system|shop|metrics|web)", "namespace: admission");
         for (var manifest : text.split("\n---\n")) {
           kinds.add(api.appliedKind(manifest));
         }
