@@ -68,6 +68,7 @@
             <configuration>
               <includes>
                 <include>io/kserf/webhook/FakePod*</include>
+                <include>io/kserf/privileged/**</include>
                 <include>io/kserf/rpc/tls/Test*.class</include>
                 <include>io/kserf/rpc/NativeSafety*.class</include>
               </includes>

@@ -33,23 +33,23 @@ spec:
     - jsonPath: ".status.pods.reachable"
       name: "Pods"
       type: "integer"
-    - jsonPath: ".status.config.results.summary"
-      name: "Announced"
+    - jsonPath: ".status.reload.summary"
+      name: "Reloaded"
       type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
-    - jsonPath: ".status.config.version"
+    - jsonPath: ".status.reload.configMapVersions"
       name: "Version"
       priority: 1
       type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "Delivers the events and queries of a cluster to pods, and calls\
-          \ them when a ConfigMap changes. The agent on each node sends an HTTP POST\
-          \ with a CloudEvent to the selected ready pods on that node. The body of\
-          \ a pod's response to a query is its answer."
+        description: "Delivers the events and queries of a cluster to pods, and reloads\
+          \ them when a ConfigMap or Secret has changed. The agent on each node sends\
+          \ an HTTP POST with a CloudEvent to the selected ready pods on that node.\
+          \ The body of a pod's response to a query is its answer."
         properties:
           spec:
             description: "The desired state."
@@ -77,23 +77,6 @@ spec:
                 required:
                 - "name"
                 type: "object"
-              configMaps:
-                description: "The names of ConfigMaps in this namespace that the pods\
-                  \ mount as volumes. When one changes, the operator makes the kubelets\
-                  \ refresh the volumes, and then calls the pods. Kubernetes does\
-                  \ not report when a file has arrived, so the call is repeated at\
-                  \ growing intervals."
-                items:
-                  maxLength: 253
-                  type: "string"
-                maxItems: 4
-                minItems: 1
-                type: "array"
-                x-kubernetes-list-type: "atomic"
-                x-kubernetes-validations:
-                - message: "each element of configMaps is the name of a ConfigMap,\
-                    \ without a namespace"
-                  rule: "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))"
               events:
                 description: "The events and queries to deliver."
                 items:
@@ -132,7 +115,7 @@ spec:
                   rule: "self.map(event, has(event.name) ? bytes(event.name).size()\
                     \ : 0).sum() <= 1024"
               http:
-                description: "The request that each pod receives."
+                description: "The request with which each pod receives the events."
                 properties:
                   path:
                     default: "/"
@@ -189,8 +172,9 @@ spec:
                 - "port"
                 type: "object"
               podSelector:
-                description: "Selects the pods in this namespace that receive the\
-                  \ events while they are ready. An empty selector selects all pods."
+                description: "Selects the pods in this namespace that are reloaded,\
+                  \ and that receive the events while they are ready. An empty selector\
+                  \ selects all pods."
                 properties:
                   matchExpressions:
                     description: "Further requirements on an object's labels; all\
@@ -253,14 +237,224 @@ spec:
                     \ give the pods a common label"
                   rule: "!has(self.matchExpressions) || self.matchExpressions.map(term,\
                     \ has(term.values) ? size(term.values) : 0).sum() <= 64"
+              reload:
+                description: "Tells each pod once to reload when the kubelet has changed\
+                  \ its files. The SerfCluster needs spec.reloader.enabled."
+                properties:
+                  configMaps:
+                    description: "The names of ConfigMaps in this namespace that the\
+                      \ pods mount as volumes, or in projected volumes."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 4
+                    minItems: 1
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "each element of configMaps is the name of a ConfigMap,\
+                        \ without a namespace"
+                      rule: "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))"
+                  http:
+                    description: "Reloads a pod with an HTTP request."
+                    properties:
+                      body:
+                        default: "CloudEvent"
+                        description: "CloudEvent sends an event of the type io.kserf.reload,\
+                          \ and Empty sends nothing. A GET request never has a body.\
+                          \ Default: CloudEvent."
+                        enum:
+                        - "CloudEvent"
+                        - "Empty"
+                        type: "string"
+                      header:
+                        description: "A header whose value comes from a Secret, such\
+                          \ as Authorization."
+                        properties:
+                          name:
+                            description: "The name of the header."
+                            maxLength: 64
+                            pattern: "^[A-Za-z0-9_-]+$"
+                            type: "string"
+                          secretKeyRef:
+                            description: "The key of a Secret in this namespace that\
+                              \ holds the whole value, such as Bearer TOKEN."
+                            properties:
+                              key:
+                                description: "Key in its data."
+                                maxLength: 253
+                                minLength: 1
+                                type: "string"
+                              name:
+                                description: "Name of the object."
+                                maxLength: 253
+                                minLength: 1
+                                type: "string"
+                            required:
+                            - "key"
+                            - "name"
+                            type: "object"
+                        required:
+                        - "name"
+                        - "secretKeyRef"
+                        type: "object"
+                      method:
+                        default: "POST"
+                        description: "The method of the request. Default: POST."
+                        enum:
+                        - "GET"
+                        - "PATCH"
+                        - "POST"
+                        - "PUT"
+                        type: "string"
+                      path:
+                        default: "/"
+                        description: "The path of the request, with an optional query\
+                          \ string. Default: /."
+                        maxLength: 256
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "http.path starts with a slash, such as /-/reload,\
+                            \ and characters that are not allowed in a URL must be\
+                            \ percent-encoded"
+                          rule: "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')"
+                      port:
+                        anyOf:
+                        - type: "integer"
+                        - type: "string"
+                        description: "The port of the pods: the name of a container\
+                          \ port, or a number."
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - message: "http.port takes a number from 1 to 65535, or the\
+                            \ name of a container port: write a number without quotes"
+                          rule: "type(self) == int ? self >= 1 && self <= 65535 :\
+                            \ size(self) <= 15 && self.matches('[a-z]')"
+                      timeout:
+                        default: "10s"
+                        description: "How long a pod may take to answer, at most 1m.\
+                          \ Default: 10s."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "reload.http.timeout takes a duration such as 10s,\
+                            \ more than 0s, at most 1m"
+                          rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                            \ && duration(self) >= duration('1ms') && duration(self)\
+                            \ <= duration('1m')"
+                      tls:
+                        description: "If set, the request uses HTTPS."
+                        properties:
+                          caSecretKeyRef:
+                            description: "The key of a Secret in this namespace that\
+                              \ holds the trusted authorities as PEM. Default: the\
+                              \ public authorities."
+                            properties:
+                              key:
+                                description: "Key in its data."
+                                maxLength: 253
+                                minLength: 1
+                                type: "string"
+                              name:
+                                description: "Name of the object."
+                                maxLength: 253
+                                minLength: 1
+                                type: "string"
+                            required:
+                            - "key"
+                            - "name"
+                            type: "object"
+                          insecureSkipVerify:
+                            default: false
+                            description: "If true, any certificate is accepted, even\
+                              \ an expired one that the reload is meant to replace.\
+                              \ The request does not leave the node. Default: false."
+                            type: "boolean"
+                          serverName:
+                            description: "The name that the certificate must have.\
+                              \ Default: the pod's IP address."
+                            maxLength: 253
+                            pattern: "^[A-Za-z0-9.-]+$"
+                            type: "string"
+                        type: "object"
+                    required:
+                    - "port"
+                    type: "object"
+                  minReadyTime:
+                    default: "500ms"
+                    description: "How long the first pod must keep running and stay\
+                      \ ready after its reload, before the other pods are told. Raise\
+                      \ it if an invalid file takes longer to show. Default: 500ms."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "minReadyTime takes a duration such as 500ms or 30s,\
+                        \ at most 1h"
+                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                        \ && duration(self) <= duration('1h')"
+                  secrets:
+                    description: "The names of Secrets in this namespace that the\
+                      \ pods mount. The operator does not watch Secrets, so a change\
+                      \ takes effect when the first kubelet has written it, usually\
+                      \ within 90 s."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 4
+                    minItems: 1
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "each element of secrets is the name of a Secret, without\
+                        \ a namespace"
+                      rule: "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))"
+                  signal:
+                    description: "Reloads a pod with a signal. The SerfCluster needs\
+                      \ spec.reloader.signals."
+                    properties:
+                      container:
+                        description: "The container of the process. Default: the containers\
+                          \ that mount the files."
+                        maxLength: 63
+                        minLength: 1
+                        type: "string"
+                      name:
+                        description: "The signal. There is no default, because the\
+                          \ signal that reloads one server stops another."
+                        enum:
+                        - "SIGHUP"
+                        - "SIGUSR1"
+                        - "SIGUSR2"
+                        type: "string"
+                      program:
+                        description: "The name of the process, as ps -o comm shows\
+                          \ it. The oldest such process gets the signal. Default:\
+                          \ the container's first process."
+                        maxLength: 63
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "name"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "signal needs container, program or both"
+                      rule: "has(self.container) || has(self.program)"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "reload needs configMaps, secrets or both"
+                  rule: "has(self.configMaps) || has(self.secrets)"
+                - message: "reload needs either http or signal"
+                  rule: "has(self.http) != has(self.signal)"
             required:
             - "clusterRef"
-            - "http"
             - "podSelector"
             type: "object"
             x-kubernetes-validations:
-            - message: "a SerfHandler needs events, configMaps or both"
-              rule: "has(self.events) || has(self.configMaps)"
+            - message: "a SerfHandler needs events, reload or both"
+              rule: "has(self.events) || has(self.reload)"
+            - message: "events and http need each other; the request for a reload\
+                \ is in reload.http"
+              rule: "has(self.events) == has(self.http)"
           status:
             default:
               observedGeneration: -1
@@ -268,12 +462,11 @@ spec:
             properties:
               conditions:
                 description: "Ready: the agents can deliver to all selected pods that\
-                  \ are ready, and no pod has failed its latest request. ConfigAnnounced:\
-                  \ all ready pods have accepted a call since the last change of spec.configMaps.\
-                  \ ConfigRefreshable: the ConfigMaps exist, the pods mount them as\
-                  \ whole volumes, and the operator may make the kubelets refresh\
-                  \ them. Reconciling: the operator is still working or waiting. Stalled:\
-                  \ the operator cannot finish until you change something."
+                  \ are ready, no pod has failed its latest event, and nothing prevents\
+                  \ reloads. Reloaded: no pod waits for a known change, and all pods\
+                  \ have started with their files or were told to reload them. Reconciling:\
+                  \ the operator is still working or waiting. Stalled: the operator\
+                  \ cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -318,85 +511,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
-              config:
-                description: "The announcement of spec.configMaps to the pods."
-                properties:
-                  announceTime:
-                    description: "Every selected pod has accepted a call since this\
-                      \ time. Omitted until all have."
-                    format: "date-time"
-                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
-                    type: "string"
-                  changeTime:
-                    description: "When the operator first saw this version."
-                    format: "date-time"
-                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
-                    type: "string"
-                  results:
-                    description: "The results of the latest call to each pod. A pod\
-                      \ may have accepted a call before its kubelet wrote the files."
-                    properties:
-                      accepted:
-                        description: "How many receivers have accepted the message:\
-                          \ pods with a 2xx response, scripts with exit code 0."
-                        format: "int32"
-                        type: "integer"
-                      expected:
-                        description: "How many receivers the message is meant for:\
-                          \ the pods that were selected and ready when it was sent\
-                          \ and still exist, and for an event the agents that run\
-                          \ a script for it."
-                        format: "int32"
-                        type: "integer"
-                      failures:
-                        description: "Up to 20 receivers that have failed, or that\
-                          \ the message cannot reach at present."
-                        items:
-                          properties:
-                            handler:
-                              description: "The SerfHandler in the namespace of the\
-                                \ pod. Omitted for a script."
-                              type: "string"
-                            httpStatus:
-                              description: "The status code of the pod's last response,\
-                                \ if it responded."
-                              format: "int32"
-                              type: "integer"
-                            message:
-                              description: "What went wrong, and what to check."
-                              type: "string"
-                            node:
-                              description: "The node of the pod or script."
-                              type: "string"
-                            pod:
-                              description: "The pod as NAMESPACE/NAME. Omitted for\
-                                \ a script."
-                              type: "string"
-                          type: "object"
-                        maxItems: 20
-                        type: "array"
-                        x-kubernetes-list-type: "atomic"
-                      notReady:
-                        description: "How many selected pods were not ready when the\
-                          \ message was sent. They do not count as expected."
-                        format: "int32"
-                        type: "integer"
-                      summary:
-                        description: "The numbers of accepted and expected receivers,\
-                          \ such as 11/12."
-                        type: "string"
-                    type: "object"
-                  version:
-                    description: "The existing ConfigMaps as NAME@RESOURCE_VERSION,\
-                      \ separated by commas."
-                    type: "string"
-                type: "object"
               observedGeneration:
                 description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               pods:
-                description: "The number of pods."
+                description: "The number of pods that receive events."
                 properties:
                   failing:
                     description: "Ready pods that have failed their latest request."
@@ -416,6 +536,59 @@ spec:
                       \ nor been deleted."
                     format: "int32"
                     type: "integer"
+                type: "object"
+              reload:
+                description: "The progress of spec.reload."
+                properties:
+                  changeTime:
+                    description: "When the latest known change was made. A changed\
+                      \ Secret is known once it has reached a pod."
+                    format: "date-time"
+                    pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
+                    type: "string"
+                  configMapVersions:
+                    description: "The ConfigMaps that this status reflects, as NAME@RESOURCE_VERSION,\
+                      \ separated by commas."
+                    type: "string"
+                  pods:
+                    description: "Up to 50 pods. Those that need attention come first."
+                    items:
+                      properties:
+                        message:
+                          description: "The reason for the state."
+                          type: "string"
+                        name:
+                          description: "The name of the pod."
+                          type: "string"
+                        state:
+                          description: "Failed: the pod has refused, or has not survived\
+                            \ going first. Verifying: the pod has gone first. Unknown:\
+                            \ its volumes cannot be seen. Pending: it has new files,\
+                            \ and was not told yet. WaitingForFiles: its kubelet has\
+                            \ not written the latest change. FilesUnchanged: nor has\
+                            \ it within two minutes, although the node is ready. Accepted\
+                            \ and Signalled: the pod was told, which does not prove\
+                            \ that it uses the files. StartedWithFiles: it needs no\
+                            \ reload."
+                          enum:
+                          - "Accepted"
+                          - "Failed"
+                          - "FilesUnchanged"
+                          - "Pending"
+                          - "Signalled"
+                          - "StartedWithFiles"
+                          - "Unknown"
+                          - "Verifying"
+                          - "WaitingForFiles"
+                          type: "string"
+                      type: "object"
+                    maxItems: 50
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  summary:
+                    description: "The pods in the states Accepted, Signalled, StartedWithFiles\
+                      \ and FilesUnchanged, out of all started pods, such as 4/5."
+                    type: "string"
                 type: "object"
             type: "object"
         required:

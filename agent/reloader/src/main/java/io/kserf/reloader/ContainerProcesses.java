@@ -146,8 +146,9 @@ final class ContainerProcesses {
   }
 
   /**
-   * A process handles a signal if it catches it, or blocks it in order to read it with {@code
-   * signalfd} or {@code sigwait}.
+   * A process handles a signal if it catches it, or if a thread blocks it so that it can be read. A
+   * single thread in {@code sigwait}, as in tini, shows neither, so the user has to name the
+   * server.
    */
   private boolean handles(int pid, int signal) throws IOException {
     try (var threads = Files.newDirectoryStream(proc.resolve(pid + "/task"))) {

@@ -32,17 +32,18 @@ public final class ReloadCommands implements MutualTlsServer.Commands, AutoClose
 
   /** Its lock is held during a reload. */
   private static final class LastReload {
-    String filesVersion = "";
-    String settingsVersion = "";
+    RpcRequest.@Nullable ReloadPod executed;
     Result result = Result.tryAgain("");
     ContainerProcesses.@Nullable ProcessInfo signalled;
 
     boolean answers(RpcRequest.ReloadPod request) {
-      return filesVersion.equals(request.filesVersion())
+      return executed != null
+          && executed.target().equals(request.target())
+          && executed.filesVersion().equals(request.filesVersion())
           && switch (result.outcome()) {
             case SUCCEEDED -> true;
-            case FAILED -> settingsVersion.equals(request.settingsVersion());
-            case TRY_AGAIN -> false;
+            case FAILED -> executed.settingsVersion().equals(request.settingsVersion());
+            case TRY_AGAIN, UNKNOWN -> false;
           };
     }
   }
@@ -91,8 +92,7 @@ public final class ReloadCommands implements MutualTlsServer.Commands, AutoClose
             case ReloadRpc.Http http -> PodRequests.send(http);
             case ReloadRpc.Signal signal -> signal(target, signal, last);
           };
-      last.filesVersion = request.filesVersion();
-      last.settingsVersion = request.settingsVersion();
+      last.executed = request;
       last.result = result;
       if (result.outcome() != Outcome.TRY_AGAIN) {
         log.accept(

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -35,7 +34,8 @@ import javax.net.ssl.SSLSocket;
  */
 public final class MutualTlsServer implements AutoCloseable {
   // These limits bound the memory and the time that unauthenticated clients can take.
-  private static final int MAX_HANDSHAKES = 8;
+  private static final int MAX_CONNECTIONS = 128;
+  private static final int MAX_CONNECTIONS_PER_ADDRESS = 8;
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   /** An operator whose node has died never closes its connection. */
@@ -44,7 +44,6 @@ public final class MutualTlsServer implements AutoCloseable {
   private final TlsServer tls;
   private final ServerSocket listener;
   private final Commands commands;
-  private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
 
   /** Executes each request on a thread of its own. The client gets the message of an exception. */
@@ -77,7 +76,12 @@ public final class MutualTlsServer implements AutoCloseable {
     while (!listener.isClosed()) {
       try {
         var client = listener.accept();
-        if (handshakes.tryAcquire()) {
+        long fromSameAddress =
+            clients.stream()
+                .map(Socket::getInetAddress)
+                .filter(client.getInetAddress()::equals)
+                .count();
+        if (clients.size() < MAX_CONNECTIONS && fromSameAddress < MAX_CONNECTIONS_PER_ADDRESS) {
           clients.add(client);
           Thread.startVirtualThread(() -> serve(client));
         } else {
@@ -111,14 +115,10 @@ public final class MutualTlsServer implements AutoCloseable {
 
   private SSLSocket authenticate(Socket client)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
-    try {
-      client.setTcpNoDelay(true);
-      var handshake = new FutureTask<>(() -> tls.handshake(client));
-      Thread.startVirtualThread(handshake);
-      return handshake.get(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } finally {
-      handshakes.release();
-    }
+    client.setTcpNoDelay(true);
+    var handshake = new FutureTask<>(() -> tls.handshake(client));
+    Thread.startVirtualThread(handshake);
+    return handshake.get(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void respond(RpcCall call, OutputStream responses) {

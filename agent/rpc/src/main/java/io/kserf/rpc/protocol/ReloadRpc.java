@@ -106,7 +106,11 @@ public final class ReloadRpc {
     /** The pod has refused the request or has not answered it, or its process has exited. */
     FAILED,
     /** The pod was not told or is not ready, and the command can be repeated without harm. */
-    TRY_AGAIN
+    TRY_AGAIN,
+    /**
+     * The response was lost. A repetition is harmless, because the reloader remembers its result.
+     */
+    UNKNOWN
   }
 
   /**

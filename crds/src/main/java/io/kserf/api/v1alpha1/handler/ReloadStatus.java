@@ -21,7 +21,7 @@ public record ReloadStatus(
             "When the latest known change was made. A changed Secret is known once it has reached a pod.")
         @Nullable Instant changeTime,
     @JsonPropertyDescription(
-            "The pods that have the latest files and have started with them or were told, out of all started pods, such as 4/5.")
+            "The pods in the states Accepted, Signalled, StartedWithFiles and FilesUnchanged, out of all started pods, such as 4/5.")
         String summary,
     @JsonPropertyDescription("Up to 50 pods. Those that need attention come first.")
         @Size(max = ReloadStatus.MAX_PODS)
@@ -38,7 +38,7 @@ public record ReloadStatus(
   public record PodEntry(
       @JsonPropertyDescription("The name of the pod.") String name,
       @JsonPropertyDescription(
-              "Failed: the pod has refused, or has not survived going first. Verifying: the pod has gone first. Unknown: its volumes cannot be seen. Pending: it has new files, and was not told yet. WaitingForFiles: its kubelet has not written the latest change. Accepted and Signalled: the pod was told, which does not prove that it uses the files. StartedWithFiles: it needs no reload.")
+              "Failed: the pod has refused, or has not survived going first. Verifying: the pod has gone first. Unknown: its volumes cannot be seen. Pending: it has new files, and was not told yet. WaitingForFiles: its kubelet has not written the latest change. FilesUnchanged: nor has it within two minutes, although the node is ready. Accepted and Signalled: the pod was told, which does not prove that it uses the files. StartedWithFiles: it needs no reload.")
           State state,
       @JsonPropertyDescription("The reason for the state.") @Nullable String message) {}
 
@@ -54,6 +54,8 @@ public record ReloadStatus(
     PENDING,
     @JsonProperty("WaitingForFiles")
     WAITING_FOR_FILES,
+    @JsonProperty("FilesUnchanged")
+    FILES_UNCHANGED,
     @JsonProperty("Accepted")
     ACCEPTED,
     @JsonProperty("Signalled")

@@ -19,7 +19,7 @@ public record SerfHandlerStatus(
     @JsonPropertyDescription("The number of pods that receive events.") @Nullable Pods pods,
     @JsonPropertyDescription("The progress of spec.reload.") @Nullable ReloadStatus reload,
     @JsonPropertyDescription(
-            "Ready: the agents can deliver to all selected pods that are ready, no pod has failed its latest event, and nothing prevents reloads. Reloaded: all started pods have the latest known files, and have started with them or were told to reload."
+            "Ready: the agents can deliver to all selected pods that are ready, no pod has failed its latest event, and nothing prevents reloads. Reloaded: no pod waits for a known change, and all pods have started with their files or were told to reload them."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)

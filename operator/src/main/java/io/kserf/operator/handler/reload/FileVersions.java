@@ -58,25 +58,30 @@ final class FileVersions {
             snapshot.plain().version(),
             layout,
             contents.stream().map(Source.Content::digest).collect(Collectors.joining(",")));
+    var same = known != null && known.files().version().equals(version) ? known.files() : null;
     var arrivedAt =
-        known != null && known.files().version().equals(version)
-            ? known.files().arrivedAt()
+        same != null
+            ? same.arrivedAt()
             : receivedAt.minus(Collections.min(List.of(snapshot.plain().age(), mixed.age())));
-    // A mixed volume may have been swapped for its token before the operator first saw the pod.
-    boolean isOlderThanPod =
-        pod.lastReload().isEmpty()
-            && contents.stream()
-                .noneMatch(content -> content.modifiedAt().isAfter(pod.createdAt()));
+    // A swap for a token or an annotation can hide the start before the operator has recorded it.
+    boolean isMixedFromStart =
+        mixed.isFromStart()
+            || (same != null && same.isFromStart() && isUnchangedSince(arrivedAt, contents))
+            || (pod.lastReload().isEmpty() && isUnchangedSince(pod.createdAt(), contents));
     var files =
         new PodFiles(
             version,
             layout,
             arrivedAt,
-            snapshot.plain().isFromStart() && (mixed.isFromStart() || isOlderThanPod),
+            snapshot.plain().isFromStart() && isMixedFromStart,
             !contents.isEmpty(),
             snapshot.version());
     byPod.put(pod.uid(), new Known(mixed.version(), contents, files));
     return files;
+  }
+
+  private static boolean isUnchangedSince(Instant time, List<Source.Content> contents) {
+    return contents.stream().noneMatch(content -> content.modifiedAt().isAfter(time));
   }
 
   private Source.Content readAfter(Instant time, Source source) {

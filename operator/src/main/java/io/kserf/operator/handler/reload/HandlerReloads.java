@@ -21,6 +21,8 @@ import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.kserf.operator.kubernetes.watches.SelectedPods;
 import io.kserf.operator.kubernetes.watches.StreamingClient;
 import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.protocol.ReloadRpc.Outcome;
 import io.kserf.rpc.protocol.ReloadRpc.Result;
 import io.kserf.rpc.protocol.RpcRequest;
 import io.netty.util.NetUtil;
@@ -239,6 +241,8 @@ public final class HandlerReloads implements AutoCloseable {
         files = Optional.of(versions.of(pod, received.snapshot(), received.time()));
       } catch (ProblemException e) {
         problems.put(pod.name(), e.problem());
+      } catch (KubernetesClientException e) {
+        problems.put(pod.name(), ApiServerErrors.missingPermission(e).orElseThrow(() -> e));
       }
     }
     return new ReloadRollout.Observation(
@@ -334,7 +338,6 @@ public final class HandlerReloads implements AutoCloseable {
           .isPresent();
     }
 
-    /** A request without a response may be repeated, because the reloader remembers its result. */
     private Future<Result> call(ReloadablePod pod, Function<RpcClient, Result> request) {
       var connection = connectionTo(pod);
       var result = new CompletableFuture<Result>();
@@ -342,6 +345,10 @@ public final class HandlerReloads implements AutoCloseable {
           () -> {
             try {
               result.complete(request.apply(connection.client()));
+            } catch (RpcException e) {
+              result.complete(
+                  new Result(
+                      Outcome.UNKNOWN, "the node's reloader has not answered: " + e.reason()));
             } catch (RuntimeException e) {
               result.complete(
                   Result.tryAgain("the operator's request has failed: " + e.getMessage()));

@@ -11,9 +11,11 @@ import java.time.Instant;
  * @param time files that were written earlier do not have the change
  * @param syncedAt when every working kubelet has synchronized the volumes by itself. If a pod's
  *     files are still unchanged then, the change does not affect them, or was reverted.
+ * @param settledAt until then, a kubelet may still be writing a change that came just before this
+ *     one
  */
-record LatestChange(Instant time, Instant syncedAt) {
-  static final LatestChange NONE = new LatestChange(Instant.EPOCH, Instant.EPOCH);
+record LatestChange(Instant time, Instant syncedAt, Instant settledAt) {
+  static final LatestChange NONE = new LatestChange(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
 
   /** With the default {@code syncFrequency}, a kubelet needs up to 90 s. */
   static final Duration SYNC_TIME = Duration.ofMinutes(2);
@@ -25,7 +27,7 @@ record LatestChange(Instant time, Instant syncedAt) {
   private static final Duration REPORT_DELAY = Duration.ofMillis(100);
 
   static LatestChange at(Instant time) {
-    return new LatestChange(time, time.plus(SYNC_TIME));
+    return new LatestChange(time, time.plus(SYNC_TIME), Instant.EPOCH);
   }
 
   /**
@@ -34,12 +36,16 @@ record LatestChange(Instant time, Instant syncedAt) {
    */
   static LatestChange revealedBy(PodFiles files, Instant now) {
     var margin = Instants.isWithin(files.arrivedAt(), WATCH_DELAY, now) ? REPORT_DELAY : SYNC_TIME;
-    return new LatestChange(files.arrivedAt().minus(margin), files.arrivedAt().plus(SYNC_TIME));
+    return new LatestChange(
+        files.arrivedAt().minus(margin), files.arrivedAt().plus(SYNC_TIME), Instant.EPOCH);
   }
 
   LatestChange merge(LatestChange other) {
+    boolean isBurst = other.time.isAfter(time) && Instants.isWithin(time, WATCH_DELAY, other.time);
     return new LatestChange(
-        Instants.later(time, other.time), Instants.later(syncedAt, other.syncedAt));
+        Instants.later(time, other.time),
+        Instants.later(syncedAt, other.syncedAt),
+        isBurst ? other.time.plus(ReloadRollout.SETTLE_TIME) : settledAt);
   }
 
   boolean isIn(PodFiles files, boolean isNodeReady, Instant now) {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public record ReloadProgress(
   public static final String PODS_FAILED = "PodsFailed";
 
   private static final Set<State> DONE =
-      Set.of(State.ACCEPTED, State.SIGNALLED, State.STARTED_WITH_FILES);
+      Set.of(State.FILES_UNCHANGED, State.ACCEPTED, State.SIGNALLED, State.STARTED_WITH_FILES);
 
   /** The progress while no pod can be reloaded. */
   static ReloadProgress blocked(Problem problem) {
@@ -68,27 +69,29 @@ public record ReloadProgress(
             entries.stream().limit(ReloadStatus.MAX_PODS).toList());
     var notReady = problem.or(() -> summarize(podProblems, entries.size()));
     for (var pod : rollout.pods()) {
-      if (pod.is(Stage.HALTED) && (pod.isRecorded() || !pod.hasFiles())) {
+      if (pod.is(Stage.HALTED) || pod.is(Stage.RECOVERING)) {
         return new ReloadProgress(
             status,
             FIRST_POD_FAILED,
             "pod %s went first and has failed, so the other pods are not told; correct the files, or delete the pod to try another: %s"
-                .formatted(pod.pod().name(), pod.record().orElseThrow().message()),
+                .formatted(
+                    pod.pod().name(),
+                    pod.is(Stage.HALTED)
+                        ? pod.record().orElseThrow().message()
+                        : "the pod was told of newer files, and has not recovered yet"),
             notReady);
       }
     }
-    var message =
-        "%d of %d pods have the latest files, and have started with them or were told to reload"
-            .formatted(done, entries.size());
-    if (done == entries.size()) {
-      return new ReloadProgress(status, UP_TO_DATE, message, notReady);
-    }
     var urgent = entries.getFirst();
+    var message =
+        "%d of %d pods have started with their files, or were told to reload them"
+            .formatted(done, entries.size());
+    if (urgent.message() != null) {
+      message += "; pod %s: %s".formatted(urgent.name(), urgent.message());
+    }
+    var unfinished = urgent.state() == State.FAILED ? PODS_FAILED : "Reloading";
     return new ReloadProgress(
-        status,
-        urgent.state() == State.FAILED ? PODS_FAILED : "Reloading",
-        "%s; pod %s: %s".formatted(message, urgent.name(), urgent.message()),
-        notReady);
+        status, done == entries.size() ? UP_TO_DATE : unfinished, message, notReady);
   }
 
   private static PodEntry entryOf(
@@ -97,7 +100,7 @@ public record ReloadProgress(
     if ((pod.is(Stage.HALTED) || pod.is(Stage.REFUSED)) && (pod.isRecorded() || !pod.hasFiles())) {
       return new PodEntry(name, State.FAILED, pod.record().orElseThrow().message());
     }
-    if (pod.is(Stage.HALTED) || pod.isBeingVerified()) {
+    if (pod.isFirst()) {
       return new PodEntry(
           name,
           State.VERIFYING,
@@ -124,7 +127,13 @@ public record ReloadProgress(
                   ? "the pod has the files, and waits for its turn"
                   : "a container of the pod has not started"));
     }
-    if (pod.is(Stage.TOLD) && pod.isRecorded()) {
+    if (pod.hasOlderFiles()) {
+      return new PodEntry(
+          name,
+          State.FILES_UNCHANGED,
+          "the files are older than the latest change, so either it does not affect them, or the pod has FailedMount events");
+    }
+    if (!pod.files().isFromStart() && pod.is(Stage.TOLD)) {
       return new PodEntry(name, spec.signal() == null ? State.ACCEPTED : State.SIGNALLED, null);
     }
     return new PodEntry(name, State.STARTED_WITH_FILES, null);
@@ -135,13 +144,16 @@ public record ReloadProgress(
   }
 
   private static Optional<Problem> summarize(SortedMap<String, Problem> problems, int pods) {
-    return Optional.ofNullable(problems.firstEntry())
-        .map(
-            first ->
-                Problem.temporary(
-                    first.getValue().reason(),
-                    "%d of %d pods are affected, such as %s: %s"
-                        .formatted(
-                            problems.size(), pods, first.getKey(), first.getValue().message())));
+    var lasting = new TreeMap<>(problems);
+    lasting.values().removeIf(problem -> problem.reason().equals(ReloaderConnection.CONNECTING));
+    if (lasting.isEmpty()) {
+      return Optional.empty();
+    }
+    var first = lasting.firstEntry();
+    return Optional.of(
+        Problem.temporary(
+            first.getValue().reason(),
+            "%d of %d pods are affected, such as %s: %s"
+                .formatted(lasting.size(), pods, first.getKey(), first.getValue().message())));
   }
 }

@@ -66,4 +66,13 @@ record ReloadRecord(
   ReloadRecord with(Stage next, String why) {
     return new ReloadRecord(next, version, layout, containers, settings, why);
   }
+
+  /** Returns a record that leaves the pod pending. */
+  ReloadRecord withoutVersion() {
+    return new ReloadRecord(stage, "", layout, containers, settings, message);
+  }
+
+  boolean isOfFirstPod() {
+    return stage == Stage.VERIFYING || stage == Stage.RECOVERING || stage == Stage.HALTED;
+  }
 }

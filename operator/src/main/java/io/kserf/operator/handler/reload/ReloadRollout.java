@@ -3,7 +3,6 @@ package io.kserf.operator.handler.reload;
 import io.kserf.api.v1alpha1.handler.Reload;
 import io.kserf.operator.common.util.Durations;
 import io.kserf.operator.handler.reload.ReloadRecord.Stage;
-import io.kserf.rpc.protocol.ReloadRpc.Outcome;
 import io.kserf.rpc.protocol.ReloadRpc.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,10 +117,12 @@ final class ReloadRollout {
     pods.keySet()
         .retainAll(observations.stream().map(it -> it.pod().uid()).collect(Collectors.toSet()));
     observations.forEach(this::observe);
-    pods().forEach(this::recordStart);
-    pods().forEach(this::haltIfHarmed);
-    pods().forEach(this::collectResult);
-    pods().forEach(this::checkIfDue);
+    for (var pod : pods()) {
+      haltIfHarmed(pod);
+      collectResult(pod);
+      recordStart(pod);
+      checkIfDue(pod);
+    }
     chooseFirst().ifPresent(pod -> tell(pod, true));
     tellOthers();
   }
@@ -160,30 +161,31 @@ final class ReloadRollout {
   }
 
   /**
-   * A start with new files ends an earlier failure. A mixed volume needs the record, because its
-   * next swap hides the start.
+   * If the first pod restarts with a correction, it has to stay ready as after a reload. A mixed
+   * volume needs a record of any start, because its next swap hides the start.
    */
   private void recordStart(PodState pod) {
-    if (!pod.hasFiles()
+    if (pod.call != null
+        || !pod.hasFiles()
         || !pod.files().isFromStart()
         || !pod.isReady()
         || !hasPassed(pod.settlesAt)) {
       return;
     }
     boolean needsRecord = pod.files().isMixed() || pod.record != null;
-    if (needsRecord && (!pod.isRecorded() || pod.is(Stage.RECOVERING) || pod.is(Stage.REFUSED))) {
-      pod.record = pod.newRecord(Stage.STARTED);
-      pod.call = null;
+    if (needsRecord && (!pod.isRecorded() || pod.is(Stage.REFUSED))) {
+      pod.record = pod.newRecord(pod.isFirst() ? Stage.VERIFYING : Stage.STARTED);
+      pod.readySince = now;
     }
   }
 
   private void haltIfHarmed(PodState pod) {
-    if (!pod.is(Stage.VERIFYING)) {
+    if (!pod.isBeingVerified()) {
       return;
     }
     if (pod.hasRestarted()) {
       halt(pod, pod.lastReload(), "a container has exited after the reload");
-    } else if (!pod.isReady()) {
+    } else if (!pod.isReady() && pod.is(Stage.VERIFYING)) {
       halt(pod, pod.lastReload(), "the pod has stopped being ready after the reload");
     }
   }
@@ -199,21 +201,33 @@ final class ReloadRollout {
       return;
     }
     pod.call = null;
+    nextPass = now; // The next pass compares the pod with its new record.
     var result = call.result().resultNow();
-    pod.obstacle = result.outcome() == Outcome.TRY_AGAIN ? result.message() : "";
-    if (result.outcome() == Outcome.TRY_AGAIN) {
-      pod.backOff();
-    } else if (result.outcome() == Outcome.SUCCEEDED) {
-      pod.record = call.onSuccess();
-      pod.readySince = now;
-      pod.resetRetries();
-      if (call.isFirst() && pod.is(Stage.TOLD)) {
-        approveOthers(pod);
+    pod.obstacle = "";
+    switch (result.outcome()) {
+      case SUCCEEDED -> {
+        pod.record = call.onSuccess();
+        pod.readySince = now;
+        pod.resetRetries();
+        if (call.isFirst() && pod.is(Stage.TOLD)) {
+          approveOthers(pod);
+        }
       }
-    } else if (call.isFirst()) {
-      halt(pod, call.onSuccess(), result.message());
-    } else {
-      pod.record = call.onSuccess().with(Stage.REFUSED, result.message());
+      case FAILED -> {
+        if (call.isFirst()) {
+          halt(pod, call.onSuccess(), result.message());
+        } else {
+          pod.record = call.onSuccess().with(Stage.REFUSED, result.message());
+        }
+      }
+      case TRY_AGAIN -> pod.backOff(result.message());
+      case UNKNOWN -> {
+        pod.backOff(result.message());
+        // The pod may have been told, so no other pod may go first.
+        if (call.onSuccess().isOfFirstPod()) {
+          pod.record = call.onSuccess().withoutVersion();
+        }
+      }
     }
   }
 
@@ -227,6 +241,7 @@ final class ReloadRollout {
     }
     if (pod.isRecorded()
         && pod.mayBeCalled()
+        && hasPassed(change.settledAt())
         && hasPassed(pod.readySince.plus(Durations.parse(spec.minReadyTime())))) {
       pod.call = new Call(calls.check(pod.pod()), pod.lastReload().with(Stage.TOLD, ""), true);
     }
@@ -256,6 +271,9 @@ final class ReloadRollout {
       boolean hasCorrection = pod.is(Stage.HALTED) && pod.hasFiles() && !pod.isRecorded();
       if (pod.seen.isNodeReady() && (pod.isBeingVerified() || hasCorrection)) {
         return pod.mayBeTold() ? Optional.of(pod) : Optional.empty();
+      }
+      if (pod.is(Stage.HALTED) && pod.hasLatestFiles()) {
+        return Optional.empty();
       }
       if (pod.is(Stage.HALTED)) {
         refusedLayouts.add(pod.lastReload().layout());
@@ -299,7 +317,7 @@ final class ReloadRollout {
 
   /** Kubernetes may report the harm of the previous files only after their correction. */
   private static Stage stageOfFirst(PodState pod) {
-    if (pod.is(Stage.HALTED) || pod.isBeingVerified()) {
+    if (pod.isFirst()) {
       return pod.isReady() && pod.obstacle.isEmpty() ? Stage.VERIFYING : Stage.RECOVERING;
     }
     return pod.isReady() ? Stage.VERIFYING : Stage.TOLD;
@@ -380,7 +398,11 @@ final class ReloadRollout {
       return record != null && record.stage() == stage;
     }
 
-    boolean isBeingVerified() {
+    boolean isFirst() {
+      return record != null && record.isOfFirstPod();
+    }
+
+    private boolean isBeingVerified() {
       return is(Stage.VERIFYING) || is(Stage.RECOVERING);
     }
 
@@ -390,6 +412,10 @@ final class ReloadRollout {
 
     boolean hasLatestFiles() {
       return hasFiles() && change.isIn(files(), seen.isNodeReady(), now);
+    }
+
+    boolean hasOlderFiles() {
+      return files().arrivedAt().isBefore(change.time());
     }
 
     boolean isPending() {
@@ -439,7 +465,7 @@ final class ReloadRollout {
           && (isReady() || wasToldBefore || hasPassed(pod().startedAt().plus(STARTUP_TIME)));
     }
 
-    private PodFiles files() {
+    PodFiles files() {
       return seen.files().orElseThrow();
     }
 
@@ -452,7 +478,8 @@ final class ReloadRollout {
           stage, files().version(), files().layout(), pod().containersVersion(), settings, "");
     }
 
-    private void backOff() {
+    private void backOff(String why) {
+      obstacle = why;
       retryAt = now.plus(nextRetry);
       nextRetry = Collections.min(List.of(nextRetry.multipliedBy(2), LONGEST_RETRY));
     }

@@ -86,12 +86,19 @@ record ReloadablePod(
     return fields.stream().map(prefix::concat).toList();
   }
 
-  /** Returns nothing for a pod that has not started yet, or is ending. */
+  /**
+   * Returns nothing for a pod that has not started yet, or is ending. A first pod that has finished
+   * is kept, because the reload may have ended it.
+   */
   static Optional<ReloadablePod> of(Pod pod, Reload spec, String annotation) {
     var metadata = pod.getMetadata();
     var status = pod.getStatus();
+    var lastReload = ReloadRecord.parse(metadata.getAnnotations().getOrDefault(annotation, ""));
+    boolean isRelevant =
+        "Running".equals(status.getPhase())
+            || lastReload.filter(ReloadRecord::isOfFirstPod).isPresent();
     if (pod.isMarkedForDeletion()
-        || !"Running".equals(status.getPhase())
+        || !isRelevant
         || status.getHostIP() == null
         || pod.getSpec().getNodeName() == null) {
       return Optional.empty();
@@ -123,7 +130,7 @@ record ReloadablePod(
             probe,
             Pods.hasReadyContainers(pod),
             statuses.stream().allMatch(container -> Boolean.TRUE.equals(container.getStarted())),
-            ReloadRecord.parse(metadata.getAnnotations().getOrDefault(annotation, ""))));
+            lastReload));
   }
 
   private static ContainerStatus statusOf(String container, Pod pod) {

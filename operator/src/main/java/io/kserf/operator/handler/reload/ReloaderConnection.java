@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * restarted needs no special treatment. Thread-safe.
  */
 final class ReloaderConnection implements AutoCloseable {
+  /** The reason while the first snapshot of a new pod or container is awaited. */
+  static final String CONNECTING = "Connecting";
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CALL_TIMEOUT = ReloadRpc.LONGEST_WAIT.plusSeconds(10);
   private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(2);
@@ -119,7 +122,7 @@ final class ReloaderConnection implements AutoCloseable {
     if (received == null) {
       throw targets.contains(target)
           ? ProblemException.temporary(
-              "Connecting", "the node's reloader has not reported the pod's volumes yet")
+              CONNECTING, "the node's reloader has not reported the pod's volumes yet")
           : ProblemException.temporary(
               TenantLimits.EXCEEDED,
               "the SerfHandlers of this namespace reload more than %d pods on one node"

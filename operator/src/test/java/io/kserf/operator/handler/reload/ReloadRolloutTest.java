@@ -6,6 +6,7 @@ import io.kserf.api.v1alpha1.handler.Reload;
 import io.kserf.api.v1alpha1.handler.ReloadStatus;
 import io.kserf.api.v1alpha1.handler.ReloadStatus.State;
 import io.kserf.rpc.protocol.ReloadRpc;
+import io.kserf.rpc.protocol.ReloadRpc.Outcome;
 import io.kserf.rpc.protocol.ReloadRpc.Result;
 import io.kserf.rpc.protocol.ReloadRpc.Target;
 import java.time.Instant;
@@ -58,6 +59,7 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     boolean isNodeReady = true;
     boolean isPortOpen = true;
     boolean isMixed;
+    boolean losesResponses;
     String annotation = "";
 
     Server(String name) {
@@ -105,6 +107,9 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     Result reload() {
       if (!isPortOpen) {
         return Result.tryAgain("the port is closed");
+      }
+      if (losesResponses) {
+        return new Result(Outcome.UNKNOWN, "no response");
       }
       reloads.add(name + " " + content);
       boolean isBad = content.startsWith(BAD);
@@ -333,5 +338,54 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
 
     assertThat(reloads).containsExactly("a v1");
     assertThat(refreshes).containsOnlyOnce("a");
+  }
+
+  @Test
+  void noOtherPodGoesFirstWhileTheFirstMayHaveBeenTold() {
+    a.losesResponses = true;
+    changeConfigMap(BAD, a, b, c);
+    run(60);
+    a.losesResponses = false;
+    run(60);
+
+    assertThat(reloads).containsExactly("a XX");
+  }
+
+  @Test
+  void aFailedPodThatRestartsWithNewFilesHasToStayReady() {
+    harm = Harm.RESTARTS;
+    changeConfigMap(BAD, a, b, c);
+    run(5);
+    changeConfigMap("XXX", a, b, c);
+    a.startedAt = now;
+    run(0.2);
+    a.isReady = false;
+    run(600);
+
+    assertThat(reloads).containsExactly("a XX");
+    assertThat(progress().reason()).isEqualTo("FirstPodFailed");
+  }
+
+  @Test
+  void aHaltAlsoHoldsPodsThatMountOtherKeys() {
+    changeConfigMap(BAD, a);
+    b.receive("XXX");
+    run(600);
+
+    assertThat(reloads).containsExactly("a XX");
+    assertThat(states()).containsExactly(State.FAILED, State.PENDING, State.FILES_UNCHANGED);
+  }
+
+  @Test
+  void afterTwoQuickChangesTheFirstPodGetsTimeToReceiveTheSecond() {
+    changeConfigMap("v1");
+    run(0.3);
+    changeConfigMap(BAD, b, c);
+    a.receive("v1");
+    run(1);
+    a.receive(BAD);
+    run(60);
+
+    assertThat(reloads).containsExactly("a v1", "a XX");
   }
 }
