@@ -81,7 +81,7 @@ final class PodVolumes {
               e instanceof NoSuchFileException
                   ? "the kubelet's directory does not contain the pod's volumes"
                   : "the kubelet's directory cannot be read (%s)".formatted(e);
-          return new Snapshot(problem, Links.NONE, Links.NONE, "");
+          return new Snapshot(problem, Links.NONE, Links.NONE, "", "");
         }
       }
     }
@@ -91,6 +91,7 @@ final class PodVolumes {
     var plain = new ArrayList<Link>();
     var mixed = new ArrayList<Link>();
     var layout = new ArrayList<String>();
+    var secretLinks = new ArrayList<String>();
     for (var volume : target.volumes()) {
       var path = directoryOf(target, volume).resolve(LINK);
       // The time is read second, so that new files never get the time of the previous link.
@@ -100,8 +101,16 @@ final class PodVolumes {
               Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS).toInstant());
       (volume.ignoredFiles().isEmpty() ? plain : mixed).add(link);
       layout.add(layoutOf(link.target(), volume.ignoredFiles()));
+      if (!volume.kind().equals("configmap")) {
+        secretLinks.add(link.target().toString());
+      }
     }
-    return new Snapshot("", summarize(plain, target), summarize(mixed, target), digest(layout));
+    return new Snapshot(
+        "",
+        summarize(plain, target),
+        summarize(mixed, target),
+        digest(layout),
+        digest(secretLinks));
   }
 
   private String layoutOf(Path directory, List<String> ignoredFiles) throws IOException {

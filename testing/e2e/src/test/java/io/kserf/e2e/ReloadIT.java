@@ -226,6 +226,7 @@ final class ReloadIT {
     var nginx = reloads.start(Server.NGINX);
     var policy = "serfhealingpolicy/" + fleet.apply("reset-connections.yaml");
     try {
+      fleet.patch(policy, "spec: {mode: Enforce}");
       Reloads.awaitPrivilegedPods(fleet, pod -> pod.getSpec().getContainers().size() == 2);
       assertThat(fleet.pods(Reloads.PRIVILEGED).getFirst().getSpec().getContainers())
           .map(Container::getName)

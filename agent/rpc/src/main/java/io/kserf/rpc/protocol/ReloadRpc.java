@@ -40,8 +40,10 @@ public final class ReloadRpc {
    *
    * @param problem why the volumes cannot be read; empty if they can
    * @param layout a digest of the names and sizes of all files that are not ignored
+   * @param secretLinks a digest of the links of the volumes that can hold a Secret
    */
-  public record Snapshot(String problem, Links plain, Links mixed, String layout) {
+  public record Snapshot(
+      String problem, Links plain, Links mixed, String layout, String secretLinks) {
     /** Changes whenever the kubelet writes any of the volumes. */
     public String version() {
       return plain.version() + mixed.version();
@@ -162,10 +164,10 @@ public final class ReloadRpc {
   static void write(MsgpackEncoder out, Report report) {
     out.struct(2).name("Snapshots").list(report.snapshots().size());
     for (var snapshot : report.snapshots()) {
-      out.struct(4).field("Layout", snapshot.layout());
+      out.struct(5).field("Layout", snapshot.layout());
       writeLinks(out.name("Mixed"), snapshot.mixed());
       writeLinks(out.name("Plain"), snapshot.plain());
-      out.field("Problem", snapshot.problem());
+      out.field("Problem", snapshot.problem()).field("SecretLinks", snapshot.secretLinks());
     }
     out.field("Version", report.version());
   }
@@ -284,7 +286,8 @@ public final class ReloadRpc {
         shortened(snapshot.string("Problem")),
         readLinks(snapshot.struct("Plain")),
         readLinks(snapshot.struct("Mixed")),
-        shortened(snapshot.string("Layout")));
+        shortened(snapshot.string("Layout")),
+        shortened(snapshot.string("SecretLinks")));
   }
 
   private static Links readLinks(MsgpackStruct links) {

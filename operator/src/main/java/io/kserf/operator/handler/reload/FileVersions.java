@@ -75,7 +75,8 @@ final class FileVersions {
             arrivedAt,
             snapshot.plain().isFromStart() && isMixedFromStart,
             !contents.isEmpty(),
-            snapshot.version());
+            snapshot.version(),
+            snapshot.secretLinks());
     byPod.put(pod.uid(), new Known(mixed.version(), contents, files));
     return files;
   }

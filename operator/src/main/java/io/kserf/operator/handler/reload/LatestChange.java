@@ -23,8 +23,11 @@ record LatestChange(Instant time, Instant syncedAt, Instant settledAt) {
   /** A kubelet can write a change this long before the operator learns of it. */
   private static final Duration WATCH_DELAY = Duration.ofSeconds(1);
 
-  /** The reports of two nodes can overtake each other by this time. */
-  private static final Duration REPORT_DELAY = Duration.ofMillis(100);
+  /**
+   * The usual bound of that delay. The reports of two nodes can also overtake each other by this
+   * time.
+   */
+  private static final Duration USUAL_DELAY = Duration.ofMillis(250);
 
   static LatestChange at(Instant time) {
     return new LatestChange(time, time.plus(SYNC_TIME), Instant.EPOCH);
@@ -34,18 +37,28 @@ record LatestChange(Instant time, Instant syncedAt, Instant settledAt) {
    * Returns the change that a pod's new files reveal. If they are seen late, other pods may have
    * received them earlier.
    */
-  static LatestChange revealedBy(PodFiles files, Instant now) {
-    var margin = Instants.isWithin(files.arrivedAt(), WATCH_DELAY, now) ? REPORT_DELAY : SYNC_TIME;
+  static LatestChange revealedBy(PodFiles files, boolean wasWatched, Instant now) {
+    var margin =
+        wasWatched && Instants.isWithin(files.arrivedAt(), WATCH_DELAY, now)
+            ? Duration.ZERO
+            : SYNC_TIME;
     return new LatestChange(
         files.arrivedAt().minus(margin), files.arrivedAt().plus(SYNC_TIME), Instant.EPOCH);
   }
 
+  /**
+   * Adds a change. Files that were written just before it are attributed to it, unless the previous
+   * change explains them.
+   */
   LatestChange merge(LatestChange other) {
-    boolean isBurst = other.time.isAfter(time) && Instants.isWithin(time, WATCH_DELAY, other.time);
-    return new LatestChange(
-        Instants.later(time, other.time),
-        Instants.later(syncedAt, other.syncedAt),
-        isBurst ? other.time.plus(ReloadRollout.SETTLE_TIME) : settledAt);
+    var allSyncedAt = Instants.later(syncedAt, other.syncedAt);
+    if (!other.time.isAfter(time)) {
+      return new LatestChange(time, allSyncedAt, settledAt);
+    }
+    if (Instants.isWithin(time, ReloadRollout.SETTLE_TIME, other.time)) {
+      return new LatestChange(other.time, allSyncedAt, other.time.plus(ReloadRollout.SETTLE_TIME));
+    }
+    return new LatestChange(other.time.minus(USUAL_DELAY), allSyncedAt, settledAt);
   }
 
   boolean isIn(PodFiles files, boolean isNodeReady, Instant now) {

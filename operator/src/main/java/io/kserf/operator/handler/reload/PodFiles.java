@@ -12,6 +12,7 @@ import java.time.Instant;
  * @param isFromStart whether the running containers have started with this version
  * @param isMixed whether the version is partly inferred; see {@link FileVersions}
  * @param snapshotVersion the version of the reloader's snapshot
+ * @param secretLinks stays the same if only ConfigMap volumes change
  */
 record PodFiles(
     String version,
@@ -19,4 +20,5 @@ record PodFiles(
     Instant arrivedAt,
     boolean isFromStart,
     boolean isMixed,
-    String snapshotVersion) {}
+    String snapshotVersion,
+    String secretLinks) {}

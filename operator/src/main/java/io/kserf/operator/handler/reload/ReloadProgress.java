@@ -48,7 +48,7 @@ public record ReloadProgress(
       Optional<Problem> problem) {
     var entries =
         rollout.pods().stream()
-            .map(pod -> entryOf(pod, spec, podProblems.get(pod.pod().name())))
+            .map(pod -> entryOf(pod, spec, rollout.change(), podProblems.get(pod.pod().name())))
             .sorted(Comparator.comparing(PodEntry::state).thenComparing(PodEntry::name))
             .toList();
     if (entries.isEmpty()) {
@@ -95,7 +95,7 @@ public record ReloadProgress(
   }
 
   private static PodEntry entryOf(
-      ReloadRollout.PodState pod, Reload spec, @Nullable Problem problem) {
+      ReloadRollout.PodState pod, Reload spec, LatestChange change, @Nullable Problem problem) {
     var name = pod.pod().name();
     if ((pod.is(Stage.HALTED) || pod.is(Stage.REFUSED)) && (pod.isRecorded() || !pod.hasFiles())) {
       return new PodEntry(name, State.FAILED, pod.record().orElseThrow().message());
@@ -127,7 +127,7 @@ public record ReloadProgress(
                   ? "the pod has the files, and waits for its turn"
                   : "a container of the pod has not started"));
     }
-    if (pod.hasOlderFiles()) {
+    if (pod.files().arrivedAt().isBefore(change.time())) {
       return new PodEntry(
           name,
           State.FILES_UNCHANGED,

@@ -52,10 +52,10 @@ final class ReloadRollout {
    * A server that is still starting may exit on the signal, so a pod that is not ready waits this
    * long after its start.
    */
-  static final Duration STARTUP_TIME = Duration.ofSeconds(30);
+  private static final Duration STARTUP_TIME = Duration.ofSeconds(30);
 
   /** If a correction has not reached the failed pod within this time, another pod goes first. */
-  static final Duration CORRECTION_TIME = Duration.ofSeconds(10);
+  private static final Duration CORRECTION_TIME = Duration.ofSeconds(10);
 
   private static final Duration FIRST_RETRY = Duration.ofMillis(250);
   private static final Duration LONGEST_RETRY = Duration.ofSeconds(16);
@@ -154,9 +154,12 @@ final class ReloadRollout {
     pod.isApproved = false;
     pod.settlesAt = pod.files().isMixed() && !pod.isRecorded() ? Instant.MAX : Instant.MIN;
     // Secrets are not watched. New files of a pod that had the latest change reveal a newer one.
-    boolean isUnexpected = previous == null || change.isIn(previous, seen.isNodeReady(), now);
+    boolean isUnexpected =
+        previous == null
+            || (change.isIn(previous, seen.isNodeReady(), now)
+                && !previous.secretLinks().equals(pod.files().secretLinks()));
     if (!spec.secrets().isEmpty() && isUnexpected && pod.isPending()) {
-      onChange(LatestChange.revealedBy(pod.files(), now));
+      onChange(LatestChange.revealedBy(pod.files(), previous != null, now));
     }
   }
 
@@ -239,7 +242,8 @@ final class ReloadRollout {
     if (pod.readySince == null) {
       pod.readySince = now;
     }
-    if (pod.isRecorded()
+    if (pod.hasFiles()
+        && !pod.hasNewFiles()
         && pod.mayBeCalled()
         && hasPassed(change.settledAt())
         && hasPassed(pod.readySince.plus(Durations.parse(spec.minReadyTime())))) {
@@ -268,7 +272,7 @@ final class ReloadRollout {
     }
     var refusedLayouts = new HashSet<String>();
     for (var pod : pods()) {
-      boolean hasCorrection = pod.is(Stage.HALTED) && pod.hasFiles() && !pod.isRecorded();
+      boolean hasCorrection = pod.is(Stage.HALTED) && pod.hasNewFiles();
       if (pod.seen.isNodeReady() && (pod.isBeingVerified() || hasCorrection)) {
         return pod.mayBeTold() ? Optional.of(pod) : Optional.empty();
       }
@@ -414,10 +418,6 @@ final class ReloadRollout {
       return hasFiles() && change.isIn(files(), seen.isNodeReady(), now);
     }
 
-    boolean hasOlderFiles() {
-      return files().arrivedAt().isBefore(change.time());
-    }
-
     boolean isPending() {
       return hasFiles() && !files().isFromStart() && !isRecorded();
     }
@@ -456,11 +456,15 @@ final class ReloadRollout {
     /**
      * Files that are known to be outdated may be the invalid ones that the latest change corrects.
      */
+    private boolean hasNewFiles() {
+      return hasFiles() && !isRecorded() && change.mayBeIn(files(), seen.isNodeReady(), now);
+    }
+
     private boolean mayBeTold() {
       boolean wasToldBefore = record != null && !hasRestarted();
       return isPending()
           && mayBeCalled()
-          && change.mayBeIn(files(), seen.isNodeReady(), now)
+          && hasNewFiles()
           && hasPassed(settlesAt)
           && (isReady() || wasToldBefore || hasPassed(pod().startedAt().plus(STARTUP_TIME)));
     }

@@ -61,6 +61,7 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     boolean isMixed;
     boolean losesResponses;
     String annotation = "";
+    String secretLinks = "";
 
     Server(String name) {
       this.name = name;
@@ -100,7 +101,8 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
               arrivedAt,
               !arrivedAt.isAfter(startedAt),
               isMixed,
-              "");
+              "",
+              secretLinks);
       return new ReloadRollout.Observation(pod, Optional.of(files), isNodeReady);
     }
 
@@ -227,6 +229,7 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
 
   @Test
   void aSecretThatReachesOnePodHurriesTheOtherKubelets() {
+    b.secretLinks = "new";
     b.receive("v1");
     run(0.3);
     assertThat(refreshes).contains("a", "c");
@@ -387,5 +390,27 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     run(60);
 
     assertThat(reloads).containsExactly("a v1", "a XX");
+  }
+
+  @Test
+  void aFirstPodWhoseKubeletHangsDuringABurstDoesNotHoldTheOthers() {
+    changeConfigMap("v1", a, b, c);
+    run(0.1);
+    a.receive("v2");
+    now = now.plusSeconds(5);
+    changeConfigMap("v3", b, c);
+    run(5);
+
+    assertThat(reloads).containsExactly("a v1", "b v3", "c v3");
+  }
+
+  @Test
+  void filesThatArriveJustBeforeTheOperatorSeesTheChangeCount() {
+    a.receive("v1");
+    run(0.1);
+    changeConfigMap("v1", b, c);
+    run(1);
+
+    assertThat(states()).containsOnly(State.ACCEPTED);
   }
 }
