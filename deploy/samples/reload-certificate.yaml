@@ -3,6 +3,8 @@
 #
 # The pods start once the Secret exists. Use a Certificate of cert-manager with secretName: nginx-tls, or create and renew it yourself:
 #   kubectl create secret tls nginx-tls -n web --cert tls.crt --key tls.key --dry-run=client -o yaml | kubectl apply --server-side -f -
+# While nginx.conf is invalid, nginx keeps its old certificate and stays ready, so monitor the certificate that it serves:
+#   openssl s_client -connect POD_IP:8443 </dev/null | openssl x509 -noout -enddate
 apiVersion: v1
 kind: Namespace
 metadata:

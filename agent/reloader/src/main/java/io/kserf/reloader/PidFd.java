@@ -1,12 +1,10 @@
 package io.kserf.reloader;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
@@ -24,12 +22,19 @@ final class PidFd implements AutoCloseable {
   private final MethodHandle syscall =
       linker.downcallHandle(
           linker.defaultLookup().findOrThrow("syscall"),
-          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+          FunctionDescriptor.of(
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_LONG),
           Linker.Option.firstVariadicArg(1),
           Linker.Option.captureCallState("errno"));
   private final MethodHandle close =
       linker.downcallHandle(
-          linker.defaultLookup().findOrThrow("close"), FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+          linker.defaultLookup().findOrThrow("close"),
+          FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
   private final int descriptor;
 
   PidFd(int pid) throws IOException {
@@ -51,7 +56,7 @@ final class PidFd implements AutoCloseable {
     if (result < 0) {
       throw new IOException(
           "%s failed with errno %d: signals need Linux 5.3, and seccomp, AppArmor and SELinux must allow them"
-              .formatted(name, errno.get(JAVA_INT, 0)));
+              .formatted(name, errno.get(ValueLayout.JAVA_INT, 0)));
     }
     return result;
   }

@@ -67,21 +67,6 @@ public record ReloadProgress(
                 : change.time().truncatedTo(ChronoUnit.MILLIS),
             done + "/" + entries.size(),
             entries.stream().limit(ReloadStatus.MAX_PODS).toList());
-    var notReady = problem.or(() -> summarize(podProblems, entries.size()));
-    for (var pod : rollout.pods()) {
-      if (pod.is(Stage.HALTED) || pod.is(Stage.RECOVERING)) {
-        return new ReloadProgress(
-            status,
-            FIRST_POD_FAILED,
-            "pod %s went first and has failed, so the other pods are not told; correct the files, or delete the pod to try another: %s"
-                .formatted(
-                    pod.pod().name(),
-                    pod.is(Stage.HALTED)
-                        ? pod.record().orElseThrow().message()
-                        : "the pod was told of newer files, and has not recovered yet"),
-            notReady);
-      }
-    }
     var urgent = entries.getFirst();
     var message =
         "%d of %d pods have started with their files, or were told to reload them"
@@ -89,9 +74,45 @@ public record ReloadProgress(
     if (urgent.message() != null) {
       message += "; pod %s: %s".formatted(urgent.name(), urgent.message());
     }
-    var unfinished = urgent.state() == State.FAILED ? PODS_FAILED : "Reloading";
+    var failure = failureOf(rollout);
+    if (failure.isEmpty() && urgent.state() == State.FAILED) {
+      failure = Optional.of(Problem.temporary(PODS_FAILED, message));
+    }
+    var obstacle = problem.or(() -> summarize(podProblems, entries.size()));
+    if (failure.isPresent()) {
+      return new ReloadProgress(
+          status,
+          failure.get().reason(),
+          failure.get().message(),
+          obstacle.isPresent() ? obstacle : failure);
+    }
     return new ReloadProgress(
-        status, done == entries.size() ? UP_TO_DATE : unfinished, message, notReady);
+        status, done == entries.size() ? UP_TO_DATE : "Reloading", message, obstacle);
+  }
+
+  private static Optional<Problem> failureOf(ReloadRollout rollout) {
+    for (var pod : rollout.pods()) {
+      if (pod.is(Stage.HALTED) || pod.is(Stage.RECOVERING)) {
+        var why =
+            pod.is(Stage.HALTED)
+                ? pod.record().orElseThrow().message()
+                : "the pod was told of newer files, and has not recovered yet";
+        return Optional.of(
+            Problem.temporary(
+                FIRST_POD_FAILED,
+                "pod %s went first and has failed, so the other pods are not told; correct the files or spec.reload, or delete the pod to try another: %s"
+                    .formatted(pod.pod().name(), why)));
+      }
+    }
+    return rollout.pods().stream()
+        .filter(ReloadRollout.PodState::isBlocked)
+        .findFirst()
+        .map(
+            pod ->
+                Problem.temporary(
+                    PODS_FAILED,
+                    "pod %s cannot be told to reload: %s"
+                        .formatted(pod.pod().name(), pod.obstacle())));
   }
 
   private static PodEntry entryOf(
@@ -108,7 +129,7 @@ public record ReloadProgress(
               pod,
               "the pod goes first, and the others wait until it has been ready for spec.reload.minReadyTime"));
     }
-    if (problem != null) {
+    if (problem != null && !pod.hasFiles()) {
       return new PodEntry(name, State.UNKNOWN, problem.message());
     }
     if (!pod.hasLatestFiles()) {

@@ -422,15 +422,13 @@ final class ReloadRollout {
       return hasFiles() && !files().isFromStart() && !isRecorded();
     }
 
-    /**
-     * Whether the record is for the pod's present files and, after a failure, for the present
-     * settings.
-     */
     boolean isRecorded() {
-      if (!hasFiles() || record == null || !record.version().equals(files().version())) {
-        return false;
-      }
-      return !(is(Stage.HALTED) || is(Stage.REFUSED)) || record.settings().equals(settings);
+      return hasFiles() && record != null && record.covers(files(), settings);
+    }
+
+    /** Whether several attempts to tell a ready pod have failed. */
+    boolean isBlocked() {
+      return isPending() && isReady() && nextRetry.toSeconds() > 1;
     }
 
     private boolean isReady() {
@@ -479,7 +477,7 @@ final class ReloadRollout {
 
     private ReloadRecord newRecord(Stage stage) {
       return new ReloadRecord(
-          stage, files().version(), files().layout(), pod().containersVersion(), settings, "");
+          stage, now, files().version(), files().layout(), pod().containersVersion(), settings, "");
     }
 
     private void backOff(String why) {

@@ -39,6 +39,7 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
   private ReloadRollout rollout = new ReloadRollout(SPEC, this, () -> now);
   private Harm harm = Harm.REFUSES;
   private String settings = "first";
+  private String watchedVolumes = "config";
   private boolean hasNewResult;
 
   /** What an invalid file does to a server. */
@@ -96,7 +97,7 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
               ReloadRecord.parse(annotation));
       var files =
           new PodFiles(
-              arrivedAt.toString(),
+              arrivedAt + watchedVolumes,
               "length " + content.length(),
               arrivedAt,
               !arrivedAt.isAfter(startedAt),
@@ -312,6 +313,8 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     a.isPortOpen = false;
     changeConfigMap("v1", a, b, c);
     run(600);
+    assertThat(progress().problem().orElseThrow().message())
+        .contains("pod a", "the port is closed");
     a.isPortOpen = true;
     run(20);
 
@@ -412,5 +415,20 @@ class ReloadRolloutTest implements ReloadRollout.Calls {
     run(1);
 
     assertThat(states()).containsOnly(State.ACCEPTED);
+  }
+
+  @Test
+  void namingAnotherVolumeCausesNoReloadAndLosesNoLaterChange() {
+    changeConfigMap("v1", a, b, c);
+    now = now.plusMillis(50);
+    run(5);
+    settings = "second";
+    watchedVolumes = "config and tls";
+    restartOperator();
+    run(5);
+    changeConfigMap("v2", a, b, c);
+    run(5);
+
+    assertThat(reloads).containsExactly("a v1", "b v1", "c v1", "a v2", "b v2", "c v2");
   }
 }
