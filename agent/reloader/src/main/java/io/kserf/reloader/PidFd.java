@@ -29,8 +29,8 @@ final class PidFd implements AutoCloseable {
               ValueLayout.JAVA_LONG,
               ValueLayout.JAVA_LONG,
               ValueLayout.JAVA_LONG),
-          Linker.Option.firstVariadicArg(1),
-          Linker.Option.captureCallState("errno"));
+          Linker.Option.captureCallState("errno"),
+          Linker.Option.firstVariadicArg(1));
   private final MethodHandle close =
       linker.downcallHandle(
           linker.defaultLookup().findOrThrow("close"),

@@ -138,7 +138,7 @@ public final class MutualTlsServer implements AutoCloseable {
     }
     try {
       return RpcEncoder.response(call.seq(), "", commands.execute(call.request()));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | LinkageError e) {
       return RpcEncoder.response(
           call.seq(), Objects.requireNonNullElse(e.getMessage(), e.toString()));
     }
