@@ -96,7 +96,7 @@ public record ReloadProgress(
         var why =
             pod.is(Stage.HALTED)
                 ? pod.record().orElseThrow().message()
-                : "the pod was told of newer files, and has not recovered yet";
+                : obstacleOr(pod, "the pod was told of newer files, and has not recovered yet");
         return Optional.of(
             Problem.temporary(
                 FIRST_POD_FAILED,
