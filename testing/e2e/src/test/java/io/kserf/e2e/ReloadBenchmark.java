@@ -104,11 +104,11 @@ final class ReloadBenchmark {
     fleet.times.until("installed: all agents alive", fleet::isSettled);
   }
 
-  /** The pause keeps a change from waiting for the end of the previous change. */
+  /** The pause outlasts the baseline's first repeated call, which would delay the next change. */
   private void measure(ServerPods pods, String label, String releasePrefix) {
     var seconds = new ArrayList<Double>();
     for (int run = 0; run < RUNS; run++) {
-      idle(Duration.ofSeconds(3));
+      idle(Duration.ofSeconds(6));
       seconds.add(pods.secondsUntil(label, pods::served, releasePrefix + run));
     }
     fleet.times.note(
