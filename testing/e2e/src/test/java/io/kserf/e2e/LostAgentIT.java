@@ -23,9 +23,10 @@ final class LostAgentIT {
     this.fleet = fleet;
   }
 
+  /** A native agent can be ready before the pod that it replaces is gone. */
   @BeforeEach
   void chooseOne() {
-    lost = fleet.agents().getFirst();
+    lost = fleet.agents().stream().filter(pod -> !pod.isMarkedForDeletion()).toList().getFirst();
   }
 
   @Test
