@@ -64,6 +64,7 @@ public final class PodConsent {
           "spec.updateStrategy.type",
           "status.observedGeneration",
           "status.desiredNumberScheduled",
+          "status.numberMisscheduled",
           "status.updatedNumberScheduled");
 
   private PodConsent() {}
@@ -210,13 +211,18 @@ public final class PodConsent {
         || String.valueOf(rollingUpdate.getMaxSurge().getValue()).matches("0+%?");
   }
 
-  /** After a rollback, current pods have an old generation, so the status is needed too. */
+  /**
+   * After a rollback, current pods have an old generation, so the status is needed too. Its counts
+   * leave out a node with a taint, including Kserf's own. A pod that was marked before the taint
+   * keeps its mark, because the DaemonSet has had its chance to update that pod.
+   */
   private static boolean awaitsUpdate(Pod pod, DaemonSet daemonSet) {
     var metadata = daemonSet.getMetadata();
     var status = daemonSet.getStatus();
     boolean isRolledOut =
         metadata.getGeneration().equals(status.getObservedGeneration())
-            && status.getDesiredNumberScheduled().equals(status.getUpdatedNumberScheduled());
+            && status.getDesiredNumberScheduled().equals(status.getUpdatedNumberScheduled())
+            && (status.getNumberMisscheduled() == 0 || !Pods.isReady(pod));
     return !isRolledOut
         && !"OnDelete".equals(daemonSet.getSpec().getUpdateStrategy().getType())
         && !Objects.equals(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -131,23 +132,35 @@ class PodConsentTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "the rollout has stopped elsewhere, RollingUpdate, 1, 7, 1, ROLLOUT",
-    "the status is older than the template, RollingUpdate, 1, 6, 3, ROLLOUT",
-    "the rollout has reached the pod, RollingUpdate, 3, 7, 1,",
-    "the template was rolled back, RollingUpdate, 1, 7, 3,",
-    "pods are updated by hand, OnDelete, 1, 7, 1,"
+    "the rollout has stopped elsewhere, RollingUpdate, 1, 7, 1, 0, True, ROLLOUT",
+    "the status is older than the template, RollingUpdate, 1, 6, 3, 0, True, ROLLOUT",
+    "the rollout has reached the pod, RollingUpdate, 3, 7, 1, 0, True,",
+    "the template was rolled back, RollingUpdate, 1, 7, 3, 0, True,",
+    "a taint hides the pod from the counts, RollingUpdate, 1, 7, 3, 1, True, ROLLOUT",
+    "the pod was marked before the taint, RollingUpdate, 1, 7, 3, 1, False,",
+    "pods are updated by hand, OnDelete, 1, 7, 1, 0, True,"
   })
   void aMarkDoesNotAdvanceTheRolloutOfADaemonSet(
-      String name, String type, int generation, int observed, int updated, SkipReason objection) {
+      String name,
+      String type,
+      int generation,
+      int observed,
+      int updated,
+      int misscheduled,
+      String ready,
+      SkipReason objection) {
     var pod = pod("DaemonSet", "labels: {pod-template-generation: '%d'}".formatted(generation), "");
+    pod.setStatus(
+        YAML.unmarshal(
+            "conditions: [{type: Ready, status: '%s'}]".formatted(ready), PodStatus.class));
     var daemonSet =
         YAML.unmarshal(
             """
             metadata: {uid: a, generation: 7, annotations: {deprecated.daemonset.template.generation: "3"}}
             spec: {updateStrategy: {type: %s}}
-            status: {observedGeneration: %d, updatedNumberScheduled: %d, desiredNumberScheduled: 3}
+            status: {observedGeneration: %d, updatedNumberScheduled: %d, desiredNumberScheduled: 3, numberMisscheduled: %d}
             """
-                .formatted(type, observed, updated),
+                .formatted(type, observed, updated, misscheduled),
             DaemonSet.class);
 
     assertThat(PodConsent.objectionToMark(pod, List.of(), List.of(daemonSet)))

@@ -209,15 +209,17 @@ public final class PodReplacement {
   }
 
   /**
-   * Whether a detached pod is deleted, because its replacement works or its ReplicaSet has shrunk.
-   * A ReplicaSet keeps one detached pod for each new pod that it still awaits, and keeps all of
-   * them while its Deployment has no working pod.
+   * Whether a detached pod is deleted, because its replacement works, its ReplicaSet has shrunk, or
+   * it has failed. A ReplicaSet keeps one detached pod for each new pod that it still awaits, and
+   * keeps all of them while its Deployment has no working pod.
    *
    * @param detached all pods that the healing has detached, those to keep first
    */
   public static boolean isReplaced(Pod pod, List<Pod> detached, Workloads workloads) {
     var replicaSet = workloads.replicaSetOf(pod);
-    if (replicaSet.isEmpty() || replicaSet.get().getSpec().getReplicas() == 0) {
+    if (!Pods.isActive(pod)
+        || replicaSet.isEmpty()
+        || replicaSet.get().getSpec().getReplicas() == 0) {
       return true;
     }
     var replicas = workloads.replicasOf(replicaSet.get());
@@ -273,7 +275,7 @@ public final class PodReplacement {
 
   private static int rankOf(Pod pod, List<Pod> detached, ReplicaSet replicaSet) {
     return detached.stream()
-        .filter(it -> it.hasOwnerReferenceFor(replicaSet))
+        .filter(it -> Pods.isActive(it) && it.hasOwnerReferenceFor(replicaSet))
         .toList()
         .indexOf(pod);
   }
