@@ -127,6 +127,7 @@ items:
         spec:
           containers: [*server]
           nodeSelector: {kubernetes.io/hostname: node-5}
+  - {apiVersion: v1, kind: Service, metadata: {name: overlap}, spec: {selector: {shape: overlap, role: web}, ports: [{port: 8080}]}}
 
   # The bad release also adds node-4, so that the rollout always starts and stops on that node.
   - apiVersion: apps/v1

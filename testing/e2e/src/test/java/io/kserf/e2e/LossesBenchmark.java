@@ -81,14 +81,18 @@ final class LossesBenchmark {
       var late =
           CompletableFuture.delayedExecutor(
               Math.min(seconds, SECONDS_TO_ACT) - 1L, TimeUnit.SECONDS);
-      var purge = CompletableFuture.runAsync(() -> shapes.purge("during"), late);
+      var purge = CompletableFuture.supplyAsync(() -> shapes.purgeDuringOutage("during"), late);
       fleet.cluster.command("interrupt", FAILING, "link", String.valueOf(seconds));
       var losses = new ArrayList<>(shapes.doubledSingletons());
       if (withKserf && seconds >= SECONDS_TO_ACT && !shapes.hasReplacement(Shape.MEMORY)) {
         failures.add(
             "%d s: the policy did not replace the consenting single replica".formatted(seconds));
       }
-      purge.join();
+      boolean wasCacheMarked = purge.join();
+      if (withKserf && seconds >= SECONDS_TO_ACT && !wasCacheMarked) {
+        failures.add(
+            "%d s: the policy had not marked the cache before the purge".formatted(seconds));
+      }
 
       awaitEndOfHealing(fleet);
       shapes.awaitRecovery();

@@ -29,7 +29,12 @@ final class RunningShapes implements AutoCloseable {
   private static final List<Shape> ALL = List.of(Shape.values());
   private static final List<Shape> WITH_CLIENT =
       List.of(
-          Shape.MEMORY, Shape.EMPTY_DIR, Shape.SESSION, Shape.STATEFUL_SET, Shape.NOT_EVICTABLE);
+          Shape.MEMORY,
+          Shape.EMPTY_DIR,
+          Shape.SESSION,
+          Shape.OVERLAP,
+          Shape.STATEFUL_SET,
+          Shape.NOT_EVICTABLE);
   private static final List<Shape> SINGLETONS =
       List.of(Shape.SINGLETON, Shape.STATEFUL_SET, Shape.JOB, Shape.CRON_JOB);
   private static final List<Shape> ROLLOUTS =
@@ -109,8 +114,15 @@ final class RunningShapes implements AutoCloseable {
     }
   }
 
-  void purge(String name) {
+  private void purge(String name) {
     fleet.api.resource(PURGE.formatted(name)).inNamespace(namespace).create();
+  }
+
+  /** Sends a purge, and returns whether the cache on the failing node was marked not ready then. */
+  boolean purgeDuringOutage(String name) {
+    boolean isMarked = !isOnFailingNode(Shape.CACHE);
+    purge(name);
+    return isMarked;
   }
 
   boolean hasReplacement(Shape shape) {
