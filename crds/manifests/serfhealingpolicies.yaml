@@ -402,7 +402,8 @@ spec:
                             \ that the step has failed, but is still tried again while\
                             \ the node is down, except for a Job that has run. A fence\
                             \ has no time limit: its timeout applies to each Job or\
-                            \ webhook, and to the effect of a request to a BMC. Default:\
+                            \ webhook, to the effect of a request to a BMC, and to\
+                            \ how long a refused release keeps the machine off. Default:\
                             \ 2m."
                           maxLength: 18
                           type: "string"
@@ -1182,7 +1183,8 @@ spec:
                         \ that the step has failed, but is still tried again while\
                         \ the node is down, except for a Job that has run. A fence\
                         \ has no time limit: its timeout applies to each Job or webhook,\
-                        \ and to the effect of a request to a BMC. Default: 2m."
+                        \ to the effect of a request to a BMC, and to how long a refused\
+                        \ release keeps the machine off. Default: 2m."
                       maxLength: 18
                       type: "string"
                       x-kubernetes-validations:

@@ -100,7 +100,7 @@ spec:
           for: 5m
           labels: {severity: critical}
           annotations:
-            summary: "Node {{ $labels.node }} is off, and its pods cannot be released: run kubectl get serffences --output wide"
+            summary: "Node {{ $labels.node }} was fenced, but its pods cannot be released: run kubectl get serffences --output wide"
         - alert: KserfFenceNeedsUser
           expr: max by (node) (max_over_time(serf_operator_fence_problem{problem="needs_user"}[1m])) > 0
           for: 2m

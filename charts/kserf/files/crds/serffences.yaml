@@ -621,6 +621,16 @@ spec:
                 format: "date-time"
                 pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
                 type: "string"
+              refusalTime:
+                description: "Since when the taint or the deletion of a pod has been\
+                  \ refused."
+                format: "date-time"
+                pattern: "^[-0-9]+T[:0-9]+([.][0-9]{1,9})?(Z|[-+](0[0-9]|1[0-4]):[0-5][0-9])$"
+                type: "string"
+              releaseFailure:
+                description: "What still prevented the release at its timeout, when\
+                  \ the machine had to be turned on."
+                type: "string"
               releaseTime:
                 description: "When the Leases, pods and volumes had been released."
                 format: "date-time"

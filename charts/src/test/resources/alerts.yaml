@@ -106,7 +106,7 @@ tests:
         alertname: KserfFenceStuck
         exp_alerts:
           - exp_labels: {severity: critical, node: n2}
-            exp_annotations: {summary: "Node n2 is off, and its pods cannot be released: run kubectl get serffences --output wide"}
+            exp_annotations: {summary: "Node n2 was fenced, but its pods cannot be released: run kubectl get serffences --output wide"}
       - {eval_time: 10m, alertname: KserfFenceNeedsUser}
       - eval_time: 16m
         alertname: KserfFenceNeedsUser

@@ -39,6 +39,21 @@ final class Failover implements AutoCloseable {
         containers: [{name: wait, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 1h]}]
       """;
 
+  private static final String PROTECTION =
+      """
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingAdmissionPolicy
+      metadata: {name: keep-database}
+      spec:
+        matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [pods]}]}
+        validations: [{expression: "oldObject.metadata.name != 'database-0'"}]
+      ---
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingAdmissionPolicyBinding
+      metadata: {name: keep-database}
+      spec: {policyName: keep-database, validationActions: [Deny]}
+      """;
+
   /** The time from a power cut until each of the two pods is ready on another node. */
   record Seconds(double withoutDisk, double withDisk) {}
 
@@ -132,6 +147,38 @@ final class Failover implements AutoCloseable {
     assertThat(bmcs.log()).containsSubsequence(node + " Refused", node + " ForceOff", node + " On");
     fleet.patch("pod/finalized", "metadata: {finalizers: null}");
     assertOneWriter(node, cut);
+  }
+
+  /**
+   * Disconnects the database's node while its pod cannot be deleted. The machine must not stay off.
+   */
+  void unplugWhileDeletionIsRefused() throws IOException {
+    var node = pod("database-0").getSpec().getNodeName();
+    fleet.kubectl(
+        "patch",
+        POLICY,
+        "--type=json",
+        "--patch=[{op: add, path: /spec/steps/2/after, value: 0s}, {op: add, path: /spec/steps/2/timeout, value: 15s}]");
+    var protection = fleet.api.resourceList(PROTECTION).create();
+    var cut = Instant.now();
+    try {
+      fleet.cluster.unplug(node);
+      fleet.times.until(
+          "the machine is back although its release was refused",
+          () -> fleet.fences().anyMatch(it -> it.returnTime() != null));
+      assertThat(fleet.fences().map(SerfFenceStatus::releaseFailure))
+          .singleElement()
+          .asString()
+          .contains("keep-database");
+    } finally {
+      fleet.api.resourceList(protection).delete();
+    }
+    fleet.times.until(
+        "the database runs again",
+        () -> fleet.haveAllFencesEnded() && isReadyOn("database-0", _ -> true));
+    assertOneWriter(node, cut);
+    fleet.kubectl("delete", "serffences", "--all");
+    fleet.awaitRecovery(node, cut);
   }
 
   /** Asserts that the node kept writing after its link was cut, but never beside its successor. */

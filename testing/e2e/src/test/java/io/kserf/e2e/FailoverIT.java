@@ -21,6 +21,7 @@ final class FailoverIT {
     try (var failover = new Failover(fleet, directory)) {
       failover.cutPower("fenced with Redfish");
       failover.unplug();
+      failover.unplugWhileDeletionIsRefused();
       failover.drainAndShutDown();
     }
   }

@@ -66,7 +66,7 @@ public record HealingStep(
             "Deletes the node's Machine of Cluster API, if a MachineSet will replace it.")
         @Nullable DeleteMachine deleteMachine,
     @JsonPropertyDescription(
-            "How long later steps wait for this step. After that the step has failed, but is still tried again while the node is down, except for a Job that has run. A fence has no time limit: its timeout applies to each Job or webhook, and to the effect of a request to a BMC. Default: 2m.")
+            "How long later steps wait for this step. After that the step has failed, but is still tried again while the node is down, except for a Job that has run. A fence has no time limit: its timeout applies to each Job or webhook, to the effect of a request to a BMC, and to how long a refused release keeps the machine off. Default: 2m.")
         @Size(max = 18)
         @ValidationRule(
             value =

@@ -56,6 +56,11 @@ public record SerfFenceStatus(
     @JsonPropertyDescription("When beforeRelease ended.") @Nullable Instant hookEndTime,
     @JsonPropertyDescription("The result of beforeRelease, once it has ended.")
         @Nullable String hookMessage,
+    @JsonPropertyDescription("Since when the taint or the deletion of a pod has been refused.")
+        @Nullable Instant refusalTime,
+    @JsonPropertyDescription(
+            "What still prevented the release at its timeout, when the machine had to be turned on.")
+        @Nullable String releaseFailure,
     @JsonPropertyDescription("When the Leases, pods and volumes had been released.")
         @Nullable Instant releaseTime,
     @JsonPropertyDescription("When the node was first seen to be back.")

@@ -510,4 +510,16 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   SerfHealingStatus awaitEnd(String policy, HealingOutcome outcome) {
     return awaitHealing(policy, status -> status.outcome() == outcome);
   }
+
+  /** Waits until the healing's status has these entries, each as a reason and a count. */
+  void awaitSkipped(String policy, String action, String... entries) {
+    awaitHealing(
+        policy,
+        status ->
+            status.skippedPods().stream()
+                .filter(pods -> pods.action().equals(action))
+                .map(pods -> pods.reason() + " " + pods.count())
+                .toList()
+                .containsAll(List.of(entries)));
+  }
 }

@@ -176,16 +176,6 @@ class HealingStepsIT {
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
     healing.complete(hook.orElseThrow());
 
-    healing.awaitStepMessage("heal", "has not marked 2 pods for deletion");
-    assertThat(isGone("database-0")).isFalse();
-    healing.fixture.api.kubectl( // as Kubernetes does for pods that do not tolerate the taint
-        "delete",
-        "pod",
-        "database-0",
-        "finalized",
-        "-n",
-        healing.fixture.namespace,
-        "--wait=false");
     healing.awaitSteps("heal", StepPhase.DONE);
     healing.awaitFence("Turn it on, or run: kubectl annotate");
     assertThat(pods.withName("database-0").get())

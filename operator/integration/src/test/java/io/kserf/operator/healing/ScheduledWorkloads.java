@@ -126,6 +126,16 @@ final class ScheduledWorkloads {
     await().untilAsserted(() -> assertThat(nodesOf(app)).as(app).containsExactly(nodes));
   }
 
+  /** Waits until the pod on node d is in its ReplicaSet again, and is its only pod. */
+  void awaitReattached(String app) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(pod(app, "d").getMetadata().getLabels())
+                    .containsKey("pod-template-hash"));
+    awaitNodes(app, "d");
+  }
+
   /** Waits until the Service sends new requests to exactly these nodes. */
   void awaitEndpoints(String app, String... nodes) {
     await().untilAsserted(() -> assertThat(endpointsOf(app)).as(app).containsExactly(nodes));
@@ -155,6 +165,18 @@ final class ScheduledWorkloads {
     return client.pods().inNamespace(namespace).withLabel("app", app).list().getItems().stream()
         .filter(pod -> !pod.isMarkedForDeletion())
         .toList();
+  }
+
+  /**
+   * Changes the object while it waits, because a controller does not react to every change of a
+   * Node.
+   */
+  void awaitStatus(String object, String field, int value) {
+    var output = "--output=jsonpath={.status.%s}".formatted(field);
+    await(field)
+        .until(
+            () -> kubectl("annotate", "--overwrite", object, "time=" + Instant.now(), output),
+            String.valueOf(value)::equals);
   }
 
   String kubectl(String... args) {

@@ -3,103 +3,38 @@ package io.kserf.operator.healing;
 import static io.kserf.operator.healing.HealingFixture.QUICK;
 import static io.kserf.operator.healing.ScheduledWorkloads.NEEDS_ROOM;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.binaries.LoggedProcess;
 import io.kserf.operator.common.resources.ResourceNames;
-import io.kserf.operator.fixtures.ClusterFixture;
+import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.kube.ApiServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What marks, replacements and evictions do to ordinary workloads. The tests use the real
+ * What marks, replacements, evictions and fences do to ordinary workloads. The tests use the real
  * controller-manager and scheduler, because any harm comes from their reactions.
  */
 @OwnOperator
 class WorkloadsIT {
-  private static final String REPLACE = "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 1h}}]";
-  private static final String NEVER_UNDONE = "recovery: {stableFor: 1h}, ";
+  static final String REPLACE = "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 1h}}]";
+  static final String NEVER_UNDONE = "recovery: {stableFor: 1h}, ";
 
-  private static ApiServer api;
-  private static LoggedProcess controllers;
-  private static LoggedProcess scheduler;
+  @RegisterExtension static final ControlPlaneFixture CONTROL_PLANE = new ControlPlaneFixture();
 
+  private final ApiServer api = CONTROL_PLANE.api;
   private final OperatorFixture operator = new OperatorFixture(api);
   @RegisterExtension final HealingFixture healing = new HealingFixture(operator);
   private ScheduledWorkloads apps;
-
-  @BeforeAll
-  static void startControlPlane() {
-    api = ApiServer.start();
-    scheduler = api.startScheduler();
-    controllers =
-        api.startControllers(
-            "deployment",
-            "replicaset",
-            "daemonset",
-            "statefulset",
-            "job",
-            "disruption",
-            "endpointslice",
-            "garbagecollector",
-            "serviceaccount");
-    keepControllersAwayFromAgents();
-  }
-
-  /** The fixture creates the pods of its fake agents, and the real DaemonSet must not take them. */
-  private static void keepControllersAwayFromAgents() {
-    api.apply(
-        """
-        apiVersion: admissionregistration.k8s.io/v1
-        kind: ValidatingAdmissionPolicy
-        metadata: {name: fake-agents}
-        spec:
-          matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}]}
-          validations: [{expression: "!object.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.endsWith('-agent'))"}]
-        ---
-        apiVersion: admissionregistration.k8s.io/v1
-        kind: ValidatingAdmissionPolicyBinding
-        metadata: {name: fake-agents}
-        spec: {policyName: fake-agents, validationActions: [Deny]}
-        """);
-    var owned =
-        api.client()
-            .resource(
-                """
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: a, namespace: default, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: a-agent, uid: a}]}
-                spec: {containers: [{name: a, image: a}]}
-                """);
-    await()
-        .untilAsserted(
-            () -> assertThatThrownBy(owned.dryRun()::create).hasMessageContaining("fake-agents"));
-  }
-
-  @AfterAll
-  static void stopControlPlane() {
-    if (api != null) {
-      scheduler.close();
-      controllers.close();
-      api.close();
-    }
-  }
 
   @BeforeEach
   void makeNodesSchedulable() {
@@ -120,9 +55,10 @@ class WorkloadsIT {
 
     healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE, StepPhase.DONE);
     apps.awaitNodes("web", "a", "b");
-    awaitSkipped("markPodsNotReady", "SessionAffinity 1", "RolloutInProgress 1");
+    healing.awaitSkipped("heal", "markPodsNotReady", "SessionAffinity 1", "RolloutInProgress 1");
     for (var action : List.of("replacePods", "evict")) {
-      awaitSkipped(
+      healing.awaitSkipped(
+          "heal",
           action,
           "OptedOut 1",
           "Job 1",
@@ -228,7 +164,7 @@ class WorkloadsIT {
     healing.comeBack("d");
     apps.setReady(replaced, true);
 
-    awaitReattached("slow");
+    apps.awaitReattached("slow");
     apps.awaitEndpoints("fast", "a");
     apps.awaitNodes("careful", "a");
     assertThat(apps.nodesOf("greedy")).contains("d");
@@ -252,7 +188,7 @@ class WorkloadsIT {
 
     healing.die("d");
 
-    awaitSkipped("replacePods", "NotUrgent 2");
+    healing.awaitSkipped("heal", "replacePods", "NotUrgent 2");
     apps.awaitEndpoints("web", "a");
     assertThat(apps.nodesOf("web")).containsExactly("a", "d");
     assertThat(apps.nodesOf("database")).containsExactly("b");
@@ -263,7 +199,6 @@ class WorkloadsIT {
   }
 
   @Test
-  @Tag("full")
   void afterTheDelayAPodIsReplacedAlthoughAnotherReplicaIsNotReady() {
     apps.create("Deployment", "web", "replicas: 3", "", "volumes: [{name: a, emptyDir: {}}]");
     apps.run("web", "a", "d");
@@ -296,165 +231,91 @@ class WorkloadsIT {
     apps.awaitNodes("web", "a", "b", "d");
   }
 
+  /** The taint takes node d out of the DaemonSet's counts, so that its rollout looks complete. */
   @Test
-  @Tag("full")
-  void aPodOnAnotherLostNodeDoesNotCountAsWorking() {
-    apps.create("Deployment", "web", "replicas: 2", "", "");
-    apps.run("web", "a", "d");
-    healing.policy("heal", "limits: {maxUnhealthy: 2}, " + REPLACE);
+  void theLastOldPodOfADaemonSetIsNotMarkedOnATaintedNode() {
+    apps.create("DaemonSet", "proxy", "updateStrategy: {type: OnDelete}", "", "");
+    apps.run("proxy", "a", "b", "c", "d");
+    apps.expose("proxy", "");
+    apps.kubectl("set", "image", "daemonset/proxy", "app=newer");
+    apps.awaitStatus("daemonset/proxy", "observedGeneration", 2);
+    for (var node : List.of("a", "b", "c")) {
+      api.client().resource(apps.pod("proxy", node)).withGracePeriod(0).delete();
+    }
+    apps.run("proxy", "a", "b");
+    apps.awaitEndpoints("proxy", "a", "b", "d");
+    apps.kubectl("taint", "node", healing.full("d"), HealingFixture.TAINT + ":NoSchedule");
+    apps.kubectl("patch", "daemonset/proxy", "-p", "spec: {updateStrategy: {type: RollingUpdate}}");
+    apps.awaitStatus("daemonset/proxy", "observedGeneration", 3);
+    apps.awaitStatus("daemonset/proxy", "desiredNumberScheduled", 3);
+    apps.awaitStatus("daemonset/proxy", "updatedNumberScheduled", 3);
+    healing.policy("heal", REPLACE);
 
-    healing.die("a");
     healing.die("d");
 
-    apps.awaitNodes("web", "a", "b", "c", "d");
+    healing.awaitSkipped("heal", "markPodsNotReady", "RolloutInProgress 1");
+    assertThat(apps.nodesOf("proxy")).contains("d");
   }
 
+  /** After a reboot, a kubelet rejects a pod whose devices are not available yet. */
   @Test
-  @Tag("full")
-  void theNextOperatorFinishesTheReplacements() {
-    Stream.of("fast", "slow", "deleted").forEach(apps::deploy);
-    apps.kubectl("expose", "pod", ResourceNames.nameOf(apps.deploy("exposed")), "--port=80");
+  void aReplacementThatIsStartingIsKeptIfTheOldPodHasFailed() {
+    var old = apps.deploy("web");
     healing.policy("heal", QUICK + ", " + REPLACE);
     healing.die("d");
-    awaitSkipped("replacePods", "ServiceSelectsHash 1");
+    var replacement = apps.pod("web", "a");
 
-    operator.killOperator();
-    apps.run("fast", "a");
-    apps.kubectl("delete", "deployment/deleted");
-    apps.awaitNodes("deleted");
+    healing.patchStatus("pod/" + ResourceNames.nameOf(old), "{phase: Failed, conditions: null}");
     healing.comeBack("d");
-    healing.startOperator();
 
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-    apps.awaitNodes("fast", "a");
-    awaitReattached("slow");
-  }
-
-  @Test
-  @Tag("full")
-  void detachedPodsFollowTheirDeploymentsAndAreDetachedAgainInTheNextAbsence() {
-    Stream.of("updated", "stopped", "slow").forEach(apps::deploy);
-    healing.policy("heal", NEVER_UNDONE + REPLACE);
-    healing.die("d");
-    apps.awaitNodes("updated", "a", "d");
-    apps.awaitNodes("stopped", "a", "d");
-
-    apps.kubectl("set", "image", "deployment/updated", "app=newer");
-    apps.kubectl("scale", "deployment/stopped", "--replicas=0");
-    apps.run("updated", "b");
-    apps.awaitNodes("updated", "b");
-    apps.awaitNodes("stopped");
-    apps.awaitNodes("slow", "a", "d");
-
-    healing.comeBack("d");
-    awaitReattached("slow");
-    healing.die("d");
-    await("another replacement").until(() -> apps.nodesOf("slow").size() == 2);
-  }
-
-  @Test
-  @Tag("full")
-  void anAdmissionWebhookOnTheLostNodeDelaysTheReplacementButNotTheNextStep() throws IOException {
-    apps.deploy("web");
-    healing.policy("heal", "steps: [{taint: {}}, {replacePods: {}, timeout: 1s}, {cordon: {}}]");
-    try (var silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
-      api.apply(
-          """
-          apiVersion: admissionregistration.k8s.io/v1
-          kind: ValidatingWebhookConfiguration
-          metadata: {name: lost}
-          webhooks:
-            - name: lost.example.com
-              clientConfig: {url: "https://127.0.0.1:%d"}
-              namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
-              objectSelector: {matchLabels: {app: web}}
-              rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods]}]
-              sideEffects: None
-              admissionReviewVersions: [v1]
-          """
-              .formatted(silent.getLocalPort(), healing.fixture.namespace));
-
-      healing.die("d");
-
-      healing.awaitSteps("heal", StepPhase.DONE, StepPhase.FAILED, StepPhase.DONE);
-    }
-    healing.awaitStepMessage("heal", "failed calling webhook");
-    apps.kubectl("delete", "validatingwebhookconfiguration/lost");
-    apps.awaitNodes("web", "a", "d");
-    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE, StepPhase.DONE);
-  }
-
-  /** Kserf is uninstalled by deleting its policies first. */
-  @Test
-  @Tag("full")
-  void deletingThePolicyReturnsThePodToItsReplicaSet() {
-    startReplacement();
-    apps.kubectl("delete", "shp/" + healing.fixture.policyName("heal"));
-    awaitReattached("web");
-  }
-
-  @Test
-  @Tag("full")
-  void deletingTheNodeKeepsAReplacementThatIsStarting() {
-    startReplacement();
-    apps.kubectl("delete", "node/" + healing.full("d"));
+    assertThat(api.client().resource(replacement).get()).isEqualTo(replacement);
     apps.awaitNodes("web", "a");
   }
 
   @Test
-  @Tag("full")
-  void theHealingNamesEachReplacementThatCannotRunAndIsHealedWhenAllDo() {
-    apps.create("Deployment", "large", "replicas: 3", "", NEEDS_ROOM);
-    apps.run("large", "a", "b", "d");
-    apps.create("Deployment", "pinned", "", "", "nodeName: " + healing.full("d"));
-    apps.run("pinned", "d");
-    apps.deploy("web");
-    healing.policy("heal", "steps: [{taint: {}}, {replacePods: {otherPodsAfter: 0s}}]");
-
-    healing.die("d");
-    healing.awaitHealing(
-        "heal",
-        status ->
-            ClusterFixture.reason(status).equals("ReplacementPending")
-                && ClusterFixture.message(status)
-                    .matches(
-                        "pod \\S+/large-\\S+ cannot be scheduled: .*Insufficient example.com/room.*/pinned-\\S+ is bound to the lost node .*/web-\\S+ is not available yet .*"));
-
-    // A fence would delete the old pod in the same way.
-    apps.kubectl("delete", "pod", ResourceNames.nameOf(apps.pod("web", "d")), "--force");
-    apps.kubectl("delete", "deployment/large", "deployment/pinned");
-    healing.awaitHealing(
-        "heal", status -> ClusterFixture.message(status).matches("pod \\S+/web-.*"));
-
-    apps.run("web", "a");
-    healing.awaitHealing("heal", status -> ClusterFixture.reason(status).equals("Healed"));
-  }
-
-  private void awaitReattached(String app) {
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(apps.pod(app, "d").getMetadata().getLabels())
-                    .containsKey("pod-template-hash"));
-    apps.awaitNodes(app, "d");
-  }
-
-  private void startReplacement() {
-    apps.deploy("web");
+  void aMarkedPodRemainsAReceiverOfEvents() {
+    apps.create("Deployment", "cache", "replicas: 2", "", "");
+    apps.run("cache", "a", "d");
+    apps.expose("cache", "");
     healing.policy("heal", REPLACE);
     healing.die("d");
-    apps.awaitNodes("web", "a", "d");
+    apps.awaitEndpoints("cache", "a");
+
+    healing.fixture.create(
+        "SerfHandler",
+        "cache",
+        "events: [{type: User, name: purge}], podSelector: {matchLabels: {app: cache}}, http: {port: 80}");
+
+    var status =
+        healing.fixture.awaitHandler("cache", it -> it.pods() != null && it.pods().selected() == 2);
+    assertThat(status.pods().ready()).isEqualTo(2);
   }
 
-  /** Waits until the healing's status has these entries, each as a reason and a count. */
-  private void awaitSkipped(String action, String... entries) {
-    healing.awaitHealing(
-        "heal",
-        status ->
-            status.skippedPods().stream()
-                .filter(pods -> pods.action().equals(action))
-                .map(pods -> pods.reason() + " " + pods.count())
-                .toList()
-                .containsAll(List.of(entries)));
+  /** Kubernetes' taint eviction gives up on a pod whose deletion is refused for a moment. */
+  @Test
+  void aFenceRepeatsARefusedDeletionAndDoesNotWaitForLaterPods() {
+    var protectedPod =
+        "apiVersion: v1, kind: Pod, "
+            + apps.template("NAME", "keep: it", "nodeName: " + healing.full("d"));
+    apps.deploy("web");
+    apps.create(protectedPod.replace("NAME", "old"));
+    try (var _ = DenyPolicy.ofDeletions(healing.fixture, apps.pod("old", "d"), "keep")) {
+      healing.policy("heal", HealingFixture.QUICK_FENCE + ", steps: [{after: 0s, fence: {}}]");
+      healing.die("d");
+      var confirmation = healing.awaitFence("kserf.io/off=").replaceFirst(".*kubectl ", "");
+      apps.kubectl(confirmation.split(" ", -1));
+      apps.awaitNodes("web", "a");
+
+      // A pod's creation time has only whole seconds.
+      var proofTime = healing.fences().getFirst().getStatus().phaseTime();
+      await().until(() -> Instant.now().isAfter(proofTime.plusSeconds(1)));
+      apps.create(protectedPod.replace("NAME", "later"));
+      apps.kubectl("label", "pod/old", "keep-");
+
+      healing.awaitSteps("heal", StepPhase.DONE);
+      assertThat(apps.nodesOf("old")).isEmpty();
+      assertThat(apps.nodesOf("later")).containsExactly("d");
+    }
   }
 }

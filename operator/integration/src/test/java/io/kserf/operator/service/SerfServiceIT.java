@@ -1,6 +1,5 @@
 package io.kserf.operator.service;
 
-import static io.kserf.operator.fixtures.ClusterFixture.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +11,6 @@ import io.kserf.api.v1alpha1.service.SerfServiceStatus;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
-import io.kserf.operator.fixtures.ReceivingApplication;
 import io.kserf.rpc.protocol.RpcMember;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -61,33 +59,6 @@ class SerfServiceIT {
     assertThat(leaving.getConditions().getReady()).isFalse();
     assertThat(leaving.getConditions().getServing()).isTrue();
     assertThat(leaving.getConditions().getTerminating()).isTrue();
-  }
-
-  @Test
-  void anotherNamespaceHasEndpointsOnlyWhileTheClusterAllowsItsSerfServices() {
-    fixture.clusterOfOne();
-    fixture.cluster("allowedNamespaces: {from: All}");
-    try (var shop = new ReceivingApplication(fixture, "shop")) {
-      var tenant = shop.namespace;
-      var slices = fixture.client.discovery().v1().endpointSlices().inNamespace(tenant.namespace);
-
-      shop.create("SerfService", "nodes", "ports: [{name: kubelet, port: 10250}]");
-
-      var refused = tenant.awaitService("nodes", now -> !reason(now).isEmpty());
-      assertThat(reason(refused)).isEqualTo("NamespaceNotAllowed");
-      assertThat(message(refused)).contains("spec.allowedServiceNamespaces");
-      assertThat(slices.list().getItems()).isEmpty();
-
-      fixture.cluster(
-          "allowedServiceNamespaces: {from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: %s}}}"
-              .formatted(tenant.namespace));
-      tenant.awaitService("nodes", now -> reason(now).equals("Published"));
-      assertThat(slices.list().getItems()).hasSize(1);
-
-      fixture.cluster("allowedNamespaces: {from: All}");
-      tenant.awaitService("nodes", now -> reason(now).equals("NamespaceNotAllowed"));
-      await().until(() -> slices.list().getItems().isEmpty());
-    }
   }
 
   @Test

@@ -8,9 +8,7 @@ import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.healing.actions.steps.NodeMarks;
 import io.kserf.healing.actions.steps.StepOutcome;
 import io.kserf.healing.actions.steps.StepRequest;
-import io.kserf.operator.common.resources.ResourceNames;
 import io.kserf.operator.common.resources.TolerationMatcher;
-import io.kserf.operator.common.util.Listing;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
@@ -21,9 +19,14 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Deletes the pods of a node whose machine is off, as Kubernetes does itself a minute later. The
- * node must have the taint {@code out-of-service}, with which Kubernetes marks the pods for
- * deletion and detaches their volumes. Each marked pod is declared failed, so that its controller
- * replaces it, and is deleted without waiting for its kubelet.
+ * node must have the taint {@code out-of-service}, with which Kubernetes detaches their volumes.
+ *
+ * <ol>
+ *   <li>Each pod that does not tolerate the taint is marked for deletion, so that no kubelet starts
+ *       it again. Kubernetes does that too, but does not repeat a refused request.
+ *   <li>In the next attempt, after the proof was checked again, the pod is declared failed, so that
+ *       its controller replaces it, and is deleted without waiting for its kubelet.
+ * </ol>
  *
  * <p>The release waits only for the pods that existed at the proof, because a workload can bind new
  * pods to the node without end. A later pod has never run. The taint stays until the node is back,
@@ -31,8 +34,6 @@ import java.util.function.BooleanSupplier;
  * replace it.
  */
 final class PodReleaseExecutor {
-  private static final int MAX_NAMES_LISTED = 3;
-
   private final KubernetesClient client;
   private final PodRequests podRequests;
 
@@ -42,13 +43,12 @@ final class PodReleaseExecutor {
   }
 
   StepOutcome execute(String node, Instant proofTime, BooleanSupplier mayAct) {
-    var pods = PodRequests.podsOn(node, client).stream().filter(pod -> !isReleased(pod)).toList();
+    var pods = PodRequests.podsOn(node, client).stream().filter(this::needsRelease).toList();
     if (!mayAct.getAsBoolean()) {
       return StepRequest.OUTDATED;
     }
     var awaited = pods.stream().filter(pod -> existedAt(proofTime, pod)).toList();
-    var marked = awaited.stream().filter(Pod::isMarkedForDeletion).toList();
-    var problems = podRequests.forEach(marked, this::forceDelete);
+    var problems = podRequests.forEach(awaited, this::markOrForceDelete);
     if (mayAct.getAsBoolean()) {
       // A later pod may keep a volume attached. If its deletion fails, it is left to Kubernetes.
       var later = pods.stream().filter(pod -> !existedAt(proofTime, pod));
@@ -58,15 +58,13 @@ final class PodReleaseExecutor {
       return new StepOutcome.Retry(
           "%d pods cannot be deleted: %s".formatted(problems.size(), problems.getFirst()));
     }
-    if (!marked.isEmpty()) {
-      return new StepOutcome.Running("%d pods are being deleted".formatted(marked.size()));
-    }
-    var unmarked = awaited.stream().filter(pod -> !toleratesTaint(pod)).toList();
-    return unmarked.isEmpty()
+    return awaited.isEmpty()
         ? StepOutcome.completed(StepPhase.DONE)
-        : new StepOutcome.Running(
-            "Kubernetes has not marked %d pods for deletion yet: %s"
-                .formatted(unmarked.size(), names(unmarked)));
+        : new StepOutcome.Running("%d pods are being deleted".formatted(awaited.size()));
+  }
+
+  private boolean needsRelease(Pod pod) {
+    return pod.isMarkedForDeletion() ? !isReleased(pod) : !toleratesTaint(pod);
   }
 
   /** The operator's clock may be behind, but no pod starts running on a machine that is off. */
@@ -92,14 +90,15 @@ final class PodReleaseExecutor {
         tolerations, taint.key(), taint.value(), taint.effect().text());
   }
 
-  private static String names(List<Pod> pods) {
-    return Listing.ofFirst(
-        MAX_NAMES_LISTED, pods.stream().map(ResourceNames::pathOf).toList(), ", ");
+  private void markOrForceDelete(Pod pod) {
+    if (pod.isMarkedForDeletion()) {
+      forceDelete(pod);
+    } else {
+      delete(pod, 1); // The pod's own grace period may be zero, which would remove it at once.
+    }
   }
 
-  /** Identifies the pod by its UID, because a StatefulSet's next pod has the same name. */
   private void forceDelete(Pod pod) {
-    var metadata = pod.getMetadata();
     var disruption =
         Map.of(
             "type", "DisruptionTarget",
@@ -109,15 +108,20 @@ final class PodReleaseExecutor {
     var failed =
         Map.of(
             "metadata",
-            Map.of("uid", metadata.getUid()),
+            Map.of("uid", pod.getMetadata().getUid()),
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
     PodRequests.patchStatus(pod, Json.write(failed), client);
+    delete(pod, 0);
+  }
+
+  /** Identifies the pod by its UID, because a StatefulSet's next pod has the same name. */
+  private void delete(Pod pod, long gracePeriodSeconds) {
     PodRequests.delete(
         pod,
         new DeleteOptionsBuilder()
-            .withGracePeriodSeconds(0L)
-            .withNewPreconditions(null, metadata.getUid())
+            .withGracePeriodSeconds(gracePeriodSeconds)
+            .withNewPreconditions(null, pod.getMetadata().getUid())
             .build(),
         client);
   }

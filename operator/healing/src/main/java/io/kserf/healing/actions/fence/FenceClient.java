@@ -62,8 +62,8 @@ public interface FenceClient {
   StepOutcome releaseLeases(Instant failureTime, BooleanSupplier mayAct);
 
   /**
-   * Deletes the pods that Kubernetes has marked for deletion, without waiting for their kubelet.
-   * The outcome depends only on the pods that existed at {@code proofTime}.
+   * Deletes the pods that do not tolerate the taint out-of-service, without waiting for their
+   * kubelet. The outcome depends only on the pods that existed at {@code proofTime}.
    */
   StepOutcome releasePods(Instant proofTime, BooleanSupplier mayAct);
 

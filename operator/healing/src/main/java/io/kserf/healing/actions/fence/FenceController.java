@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       be read again counts only while the node is diagnosed as down. {@link ShutdownTaint} has
  *       the rules for the cloud controller's proof.
  *   <li>A machine is turned on if, and only if, a request of this fence may have turned it off.
- *   <li>No phase has a time limit. {@link Fences#problemOf} raises the alerts.
+ *   <li>No phase has a time limit, except that a refused release does not keep a machine off.
+ *       {@link Fences#problemOf} raises the alerts.
  * </ul>
  */
 public final class FenceController {
@@ -120,7 +121,7 @@ public final class FenceController {
           awaitNode(
               "the machine was released; the operator has not turned it off, and does not turn it on");
       case TURNING_ON -> turnOn();
-      case ON -> awaitNode("the machine is on again");
+      case ON -> awaitBoot();
       case DONE -> pass.saveAndRepeat();
     };
   }
@@ -207,13 +208,34 @@ public final class FenceController {
     }
     var taintFailure = taint(mayAct);
     if (taintFailure.isPresent()) {
-      return pass.waitFor(WaitingFor.RELEASE, taintFailure.get());
+      return retryOrTurnOn(taintFailure.get());
     }
     var pods = client.releasePods(Objects.requireNonNull(pass.status.phaseTime()), mayAct);
+    if (pods instanceof StepOutcome.Retry) {
+      return retryOrTurnOn(pods.detail());
+    }
+    pass.status.refusalTime(null);
     if (!(pods instanceof StepOutcome.Completed)) {
       return pass.waitFor(WaitingFor.RELEASE, pods.detail());
     }
     return enterReleased();
+  }
+
+  /**
+   * The release may need an admission webhook that runs on this machine, so the machine is turned
+   * on at the timeout. That is safe, because a kubelet starts no pod that is marked for deletion,
+   * and the other pods have not been replaced.
+   */
+  private Duration retryOrTurnOn(String refusal) {
+    if (pass.status.refusalTime() == null) {
+      pass.status.refusalTime(clock.instant());
+    }
+    if (!pass.hasTimedOut(pass.status.refusalTime()) || !mayTurnOn()) {
+      return pass.waitFor(WaitingFor.RELEASE, refusal);
+    }
+    pass.logWhenSaved("the release has timed out: " + refusal);
+    pass.status.releaseFailure(refusal);
+    return enterTurningOn();
   }
 
   /** Ends the pass even if the hook has finished, so that the proof is checked again. */
@@ -282,12 +304,19 @@ public final class FenceController {
     return pass.cancelJobsAndRepeat();
   }
 
+  private List<Integer> devicesThatTurnedOff() {
+    return methods.all().filter(i -> methods.isDevice(i) && methods.state(i).turnedOff()).toList();
+  }
+
+  /** A user who has confirmed the state may be working on the machine. */
+  private boolean mayTurnOn() {
+    return !devicesThatTurnedOff().isEmpty()
+        && !pass.fence().getMetadata().getAnnotations().containsKey(SerfFence.OFF_ANNOTATION)
+        && pass.allows(new Action.UndoOnNode(pass.node()));
+  }
+
   private Duration turnOn() {
-    // A user who has confirmed the state may be working on the machine.
-    boolean isLeftToUser =
-        pass.fence().getMetadata().getAnnotations().containsKey(SerfFence.OFF_ANNOTATION);
-    var devices =
-        methods.all().filter(i -> methods.isDevice(i) && methods.state(i).turnedOff()).toList();
+    var devices = devicesThatTurnedOff();
     if (pass.seen.node().isEmpty()) {
       return devices.isEmpty()
           ? pass.finish("the Node was deleted")
@@ -310,7 +339,7 @@ public final class FenceController {
       pass.enter(Phase.ON, WaitingFor.NODE, "the machine is on again");
       return pass.cancelJobsAndRepeat();
     }
-    if (devices.isEmpty() || isLeftToUser || !pass.allows(new Action.UndoOnNode(pass.node()))) {
+    if (!mayTurnOn()) {
       return askToTurnOn(
           devices.isEmpty()
               ? "no redfish or agent method is known to have turned it off"
@@ -325,11 +354,30 @@ public final class FenceController {
     return pass.saveAndRepeat();
   }
 
+  /** Without its Node, the fence cannot see that the machine is on again. */
   private Duration askToTurnOn(String why) {
+    var advice =
+        pass.seen.node().isPresent()
+            ? "Turn it on, or"
+            : "Turn it on if you still need it, and then";
     return pass.waitFor(
         WaitingFor.USER,
-        "the operator does not turn the machine on, because %s. Turn it on, or run: %s"
-            .formatted(why, pass.command(SerfFence.TAKEN_OVER_ANNOTATION, "true")));
+        "the operator does not turn the machine on, because %s. %s run: %s"
+            .formatted(why, advice, pass.command(SerfFence.TAKEN_OVER_ANNOTATION, "true")));
+  }
+
+  /**
+   * If the release has failed and the node stays away, the healing tries again with a new fence.
+   */
+  private Duration awaitBoot() {
+    if (pass.status.releaseFailure() == null) {
+      return awaitNode("the machine is on again");
+    }
+    var state =
+        "the machine is on again, because its release has timed out: "
+            + pass.status.releaseFailure();
+    boolean staysAway = !pass.hasRenewed() && pass.timeInPhase().compareTo(Timings.BOOT_TIME) > 0;
+    return staysAway ? pass.finish(state) : awaitNode(state);
   }
 
   /**
@@ -338,7 +386,10 @@ public final class FenceController {
    * limit.
    */
   private Duration awaitNode(String state) {
-    boolean isHeld = pass.status.releaseTime() != null || pass.fence().isTakenOver();
+    boolean isHeld =
+        pass.status.releaseTime() != null
+            || pass.status.releaseFailure() != null
+            || pass.fence().isTakenOver();
     if (pass.seen.node().isEmpty() || pass.fence().isMarkedForDeletion() || !isHeld) {
       return pass.finish(state);
     }
@@ -354,6 +405,10 @@ public final class FenceController {
           WaitingFor.NODE,
           "the node is back, and has not unmounted %d volumes yet".formatted(inUse),
           VOLUME_POLL);
+    }
+    if (pass.status.releaseFailure() instanceof String failure) {
+      return pass.finish(
+          "the node is back, but was not released, so check it for failed pods: " + failure);
     }
     var bootId = ClusterNode.bootId(pass.node());
     return pass.finish(

@@ -18,7 +18,7 @@ public final class Fences {
     /** The operator has turned the machine off, and has not turned it on yet. */
     MACHINE_OFF,
     NO_PROOF,
-    /** A machine that was off already is not released yet. */
+    /** The node is not released, and the operator does not keep its machine off. */
     NOT_RELEASED,
     NEEDS_USER
   }
@@ -36,7 +36,10 @@ public final class Fences {
                   case RELEASE -> status.turnedOff() ? Problem.MACHINE_OFF : Problem.NOT_RELEASED;
                   // A request may have been executed, although its device no longer says so.
                   case EVIDENCE, DELAY, LIMIT -> status.turnedOff() ? Problem.NO_PROOF : null;
-                  case NODE -> null;
+                  case NODE ->
+                      status.releaseFailure() == null || fence.isTakenOver()
+                          ? null
+                          : Problem.NOT_RELEASED;
                 });
   }
 

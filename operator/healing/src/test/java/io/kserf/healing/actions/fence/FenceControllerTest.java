@@ -87,6 +87,40 @@ class FenceControllerTest {
     assertThat(changes()).endsWith("Leases", "volumes", "pods");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"volumes", "pods"})
+  void aRefusedReleaseKeepsTheMachineOffUntilTheTimeoutAndThenLetsItBoot(String part) {
+    world.refused = part;
+    world.refusalDelay = Duration.ofSeconds(10);
+    runFor(50);
+    assertThat(world.isOn).isFalse();
+
+    runFor(40);
+    assertThat(world.isOn).isTrue();
+    assertThat(world.status().releaseTime()).isNull();
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NOT_RELEASED);
+
+    runFor(14 * 60);
+    assertThat(world.status().phase()).isEqualTo(Phase.ON);
+    runFor(2 * 60);
+    assertThat(world.hasEnded()).isTrue();
+    assertThat(world.marks.taints()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({FenceWorld.REDFISH + ", false", "{job: {template: {}}}, true"})
+  void aReleaseHasNoTimeoutIfTheOperatorWouldNotTurnTheMachineOn(String method, boolean isOn) {
+    world = FenceWorld.withMethods(method);
+    world.setPower(isOn);
+    world.refused = "pods";
+    runFor(3600);
+
+    world.refused = "";
+    runFor(20);
+
+    assertThat(changes()).endsWith("Leases", "volumes", "pods");
+  }
+
   @Test
   void aFinishedFenceThatABackupRestoresIsDeleted() {
     runFor(120);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,16 @@ class FenceExplorationTest {
     assertThat(explore(method, FenceWorld.withMethods(method), foundOff))
         .contains(
             Phase.REQUESTED, Phase.TURNING_OFF, Phase.OFF, Phase.TURNING_ON, Phase.ON, Phase.DONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"volumes", "pods"})
+  @Tag("full")
+  void aFenceIsSafeAndEndsIfItsReleaseIsAlwaysRefused(String part) {
+    var world = FenceWorld.withMethods(FenceWorld.REDFISH);
+    world.refused = part;
+
+    assertThat(explore("refused " + part, world)).contains(Phase.OFF, Phase.ON, Phase.DONE);
   }
 
   @Test
@@ -182,6 +193,9 @@ class FenceExplorationTest {
             isNow.test(status.phaseTime()),
             world.leaseRenewTime().equals(status.leaseRenewTime()),
             isNow.test(status.untaintedTime()),
+            status.refusalTime() != null,
+            isNow.test(status.refusalTime()),
+            status.releaseFailure() != null,
             status.releaseTime() != null,
             status.returnTime() != null,
             methods);

@@ -82,6 +82,12 @@ public final class FenceWorld implements Leadership {
   List<String> verifiedSecrets = List.of(SECRET);
   List<SerfFence> others = List.of();
 
+  /** The part of the release that the API server refuses: "volumes", "pods" or none. */
+  String refused = "";
+
+  /** How long the API server waits for a silent admission webhook before it refuses. */
+  Duration refusalDelay = Duration.ZERO;
+
   /** Present if the node is a control plane node. */
   Optional<Quorum> quorum = Optional.empty();
 
@@ -142,6 +148,7 @@ public final class FenceWorld implements Leadership {
     copy.marks = marks;
     copy.hasShutdownTaint = hasShutdownTaint;
     copy.renewals = renewals;
+    copy.refused = refused;
     return copy;
   }
 
@@ -363,7 +370,8 @@ public final class FenceWorld implements Leadership {
 
     @Override
     public StepOutcome releasePods(Instant proofTime, BooleanSupplier mayAct) {
-      return outcomeOf(request(() -> release("pods", mayAct.getAsBoolean())));
+      var outcome = outcomeOf(request(() -> release("pods", mayAct.getAsBoolean())));
+      return refused.equals("pods") ? new StepOutcome.Retry("refused") : outcome;
     }
 
     private static StepOutcome outcomeOf(boolean isReleased) {
@@ -391,6 +399,10 @@ public final class FenceWorld implements Leadership {
   }
 
   private boolean release(String what, boolean isAllowed) {
+    if (what.equals(refused)) {
+      now = now.plus(refusalDelay);
+      return false;
+    }
     if (isAllowed) {
       assertThat(runsPods)
           .as("the machine runs its pods while its %s are released", what)

@@ -1,7 +1,6 @@
 package io.kserf.operator.healing.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -17,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The release of a fenced node's pods, with a real API server. The test creates the pods, and marks
- * them for deletion as Kubernetes would. The node is named after the test's namespace.
+ * The release of a fenced node's pods, with a real API server. The node is named after the test's
+ * namespace.
  */
 @Tag("full")
 class PodReleaseIT {
@@ -37,7 +36,7 @@ class PodReleaseIT {
     var proofTime = create("old");
     assertThat(release(proofTime)).isInstanceOf(StepOutcome.Running.class);
 
-    pod("old").delete();
+    assertThat(pod("old").get().isMarkedForDeletion()).isTrue();
     assertThat(release(proofTime)).isInstanceOf(StepOutcome.Running.class);
 
     assertThat(pod("old").get()).isNull();
@@ -60,22 +59,7 @@ class PodReleaseIT {
   void aRefusedDeletionDelaysTheReleaseOnlyIfThePodExistedAtTheProof() {
     var creationTime = create("kept");
     pod("kept").delete();
-    var rule = "{apiGroups: [''], apiVersions: [v1], operations: [DELETE], resources: [pods]}";
-    try (var _ = new DenyPolicy(fixture, "keep", rule, "{expression: 'false'}")) {
-      await()
-          .until(
-              () ->
-                  fixture
-                      .api
-                      .tryKubectl(
-                          "delete",
-                          "pod/kept",
-                          "-n",
-                          fixture.namespace,
-                          "--force",
-                          "--dry-run=server")
-                      .isEmpty());
-
+    try (var _ = DenyPolicy.ofDeletions(fixture, pod("kept").get(), "app")) {
       assertThat(release(creationTime)).isInstanceOf(StepOutcome.Retry.class);
       assertThat(release(creationTime.minusSeconds(1))).isInstanceOf(StepOutcome.Completed.class);
     }
@@ -101,6 +85,7 @@ class PodReleaseIT {
         new PodBuilder()
             .withNewMetadata()
             .withName(name)
+            .addToLabels("app", name)
             .withNamespace(fixture.namespace)
             .endMetadata()
             .withNewSpec()
