@@ -16,7 +16,7 @@ public enum SkipReason {
   DAEMON_SET("DaemonSet", "the pods of DaemonSets cannot move to another node"),
   NOT_INTERCHANGEABLE(
       "NotInterchangeable",
-      "the pods belong to StatefulSets or operators: use a fence, or label them kserf.io/interchangeable=true if any replica can stand in for them"),
+      "the pods belong to StatefulSets or operators: use a fence to move them. The label kserf.io/interchangeable=true allows only marks and evictions"),
   SESSION_AFFINITY(
       "SessionAffinity",
       "a Service of the pods has session affinity, and its clients would lose their sessions"),
@@ -49,7 +49,9 @@ public enum SkipReason {
   NOT_URGENT(
       "NotUrgent",
       "these pods were not their Deployments' last working pods, so they wait for the step's otherPodsAfter"),
-  NO_DEPLOYMENT("NoDeployment", "only the pods of Deployments can be replaced"),
+  NO_DEPLOYMENT(
+      "NoDeployment",
+      "only the pods of Deployments can be replaced: others need a fence or the step evict"),
   NEW_POD(
       "NewPod",
       "the pods were created during the healing, so their replacements might be scheduled to the same node"),
