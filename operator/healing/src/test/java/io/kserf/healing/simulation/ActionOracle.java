@@ -181,9 +181,20 @@ final class ActionOracle {
         Objects.requireNonNull(cluster.controlPlane.policies.get(policy.name()))
             .getSpec()
             .nodeSelector();
+    // A node that a user has cordoned counts only against other such nodes.
+    var uncounted =
+        cluster.machines.values().stream()
+            .filter(it -> oracle.isCordonedByUser(it) && !oracle.isCordonedByUser(machine))
+            .map(it -> it.uid)
+            .toList();
+    long beingHealed =
+        others.stream()
+            .filter(it -> it.policy().equals(policy) && !uncounted.contains(it.node().uid()))
+            .count();
     long silent =
         oracle
             .all()
+            .filter(it -> !uncounted.contains(it.machine.uid))
             .filter(it -> it.isAway && !it.machine.hasLeft)
             // Only its Lease shows that a machine hangs, and only while the API server answers.
             .filter(
@@ -197,8 +208,7 @@ final class ActionOracle {
                         it.since,
                         it.isSudden ? HealingOracle.MARKED_WITHIN : HealingOracle.DETECTED_WITHIN))
             .count();
-    if (silent > oracle.limit()
-        || others.stream().filter(it -> it.policy().equals(policy)).count() >= oracle.limit()) {
+    if (silent > oracle.limit() || beingHealed >= oracle.limit()) {
       return Optional.of("during a storm");
     }
     if (machine.isControlPlane && others.stream().anyMatch(SerfHealingSpec::controlPlane)) {
