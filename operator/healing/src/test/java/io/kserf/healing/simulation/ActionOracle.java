@@ -184,7 +184,10 @@ final class ActionOracle {
     // A node that a user has cordoned counts only against other such nodes.
     var uncounted =
         cluster.machines.values().stream()
-            .filter(it -> oracle.isCordonedByUser(it) && !oracle.isCordonedByUser(machine))
+            .filter(
+                it ->
+                    cluster.controlPlane.isCordonedByUser(it)
+                        && !cluster.controlPlane.isCordonedByUser(machine))
             .map(it -> it.uid)
             .toList();
     long beingHealed =

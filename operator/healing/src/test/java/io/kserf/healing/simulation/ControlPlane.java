@@ -181,6 +181,10 @@ final class ControlPlane {
     return marks.isIntact(HealingStep.of(NodeMarks.OUT_OF_SERVICE));
   }
 
+  boolean isCordonedByUser(SimulatedMachine machine) {
+    return machine.wasMaintained && marksOf(machine).isCordoned();
+  }
+
   /** As {@code kubectl cordon} and {@code uncordon} do. */
   void setCordoned(SimulatedMachine machine, boolean isCordoned) {
     var marks = marksOf(machine);

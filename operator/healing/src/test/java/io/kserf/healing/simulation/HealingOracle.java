@@ -137,10 +137,6 @@ final class HealingOracle {
   }
 
   /** The default of {@code maxUnhealthy}. */
-  boolean isCordonedByUser(SimulatedMachine machine) {
-    return machine.wasMaintained && cluster.controlPlane.marksOf(machine).isCordoned();
-  }
-
   int limit() {
     return Math.ceilDiv(cluster.machines.size(), 5);
   }

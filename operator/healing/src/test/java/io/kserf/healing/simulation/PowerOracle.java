@@ -55,7 +55,7 @@ final class PowerOracle {
       if (!isNeededForQuorum(machine)) {
         lastDispensable.put(machine, now);
       }
-      if (!machine.wasMaintained || !cluster.controlPlane.marksOf(machine).isCordoned()) {
+      if (!cluster.controlPlane.isCordonedByUser(machine)) {
         lastUncordoned.put(machine, now);
       }
     }
